@@ -20,6 +20,12 @@ beforeAll(async () => {
   await run(['produce', 'failed', '--from-json'], letters.join(''));
 });
 
+it('refuses an operator of another language with --strict', async () => {
+  const args = ['dead-letters', 'list', 'failed', '--filter', 'value.total gt 100'];
+  expect(await run(args)).toMatchObject({ code: 0, stderr: expect.stringContaining('[SB_AMBIGUOUS_FILTER]') });
+  expect(await run([...args, '--strict'])).toMatchObject({ code: 2 });
+});
+
 it('lists and replays what a filter selects, and fails if a dead letter stays', async () => {
   const listed = await run(['dead-letters', 'list', 'failed', '--filter', 'value.total > 100', '--json']);
   expect(JSON.parse(listed.stdout)).toMatchObject([

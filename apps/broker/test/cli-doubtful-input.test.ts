@@ -56,19 +56,6 @@ describe('a warning, and an error with --strict', () => {
     expect(await read(topic)).toBe(records.repeat(2));
   });
 
-  it.each([
-    [[], 0],
-    [['--strict'], 1],
-  ])('a signal that ends the pipe of produce %j', async (options, code) => {
-    const topic = `piped-${code}`;
-    const command = startCommand(['produce', topic, ...options, '--bootstrap', test.broker.bootstrap]);
-    command.stdin.write('one\n');
-    await expect.poll(() => read(topic)).toBe('one\n');
-    command.stop('SIGTERM');
-    const stderr = expect.stringMatching(/interrupted by SIGTERM.*records sent( before)?: 1/);
-    expect(await command.ended).toMatchObject({ code, stderr });
-  });
-
   it('a script that removes the ACLs of all users; a terminal is asked', async () => {
     await run('acls add shop --deny write --topic orders');
     expect(await run('acls remove --deny write --strict')).toMatchObject({ code: 2 });
@@ -80,7 +67,7 @@ describe('a warning, and an error with --strict', () => {
     expect(await runCommand(args)).toEqual({
       code: 0,
       stdout: expect.stringContaining('User:shop'),
-      stderr: oneWarning('--yes'),
+      stderr: expect.stringMatching(/^streambus: warning: .*--yes.* \[SB_ACL_BROAD_REMOVAL\]\nto undo/),
     });
   });
 
@@ -108,16 +95,25 @@ describe('an empty CSV cell with a schema', () => {
       ],
     });
 
-  async function send(topic: string, [name, schema]: readonly [string, string], options: readonly string[] = []) {
+  async function send(
+    topic: string,
+    [name, schema]: readonly [string, string],
+    options: readonly string[] = [],
+    notices = '1',
+  ) {
     await run(['schemas', 'register', topic, fileWith(name, schema)]);
     const rows = fileWith('items.csv', 'id,note\n1,\n2,\n');
-    const { stderr } = await run(['produce', topic, rows, '--csv', '--schema', topic, ...options]);
+    const environment = { STREAMBUS_BOOTSTRAP: test.broker.bootstrap, STREAMBUS_UPGRADE_NOTICES: notices };
+    const { stderr } = await runCommand(['produce', topic, rows, '--csv', '--schema', topic, ...options], {
+      environment,
+    });
     const lines = (await read(topic, '--decode')).trim().split('\n');
     return { stderr, notes: lines.map((line) => JSON.parse(line).note) };
   }
 
-  it('is null with one warning if it could be a string, unless --empty-cells chooses', async () => {
+  it('is null with an opt-in notice if it could be a string, unless --empty-cells chooses', async () => {
     const schema = ['a.avsc', avro(['null', 'string'])] as const;
+    expect(await send('quiet', schema, [], '')).toEqual({ notes: [null, null], stderr: '' });
     expect(await send('unsaid', schema)).toEqual({ notes: [null, null], stderr: oneWarning('--empty-cells string') });
     expect(await send('nulls', schema, ['--empty-cells', 'null'])).toEqual({ notes: [null, null], stderr: '' });
     expect(await send('strings', schema, ['--empty-cells', 'string'])).toEqual({ notes: ['', ''], stderr: '' });
@@ -137,7 +133,84 @@ it('mirror status fails without a mirror, and names --allow-none, with which it 
   expect(await run('mirror status --allow-none')).toEqual({ code: 0, stdout: 'there are no mirrors\n', stderr: '' });
 });
 
+async function interrupt(topic: string, ...options: readonly string[]) {
+  const command = startCommand(['produce', topic, ...options, '--bootstrap', test.broker.bootstrap]);
+  command.stdin.write('one\n');
+  await expect.poll(() => read(topic)).toBe('one\n');
+  command.stop('SIGTERM');
+  return command.ended;
+}
+
+it('produce fails if a signal comes before the end of an idle pipe', async () => {
+  const stderr = expect.stringMatching(/interrupted by SIGTERM.*records sent before: 1.*--follow/);
+  expect(await interrupt('paused')).toMatchObject({ code: 1, stderr });
+});
+
+it('produce --follow takes a signal as the end of its pipe', async () => {
+  expect(await interrupt('endless', '--follow', '--strict')).toEqual({ code: 0, stdout: '', stderr: '' });
+  expect(await run(['produce', 'endless', fileWith('app.log', 'two\n'), '--follow'])).toMatchObject({ code: 2 });
+});
+
+it('produce sends nothing of a CSV file that looks cut off, and only the complete rows of a pipe', async () => {
+  const text = 'id,price,currency\n1,15,EUR\n2,24';
+  const failure = { code: 1, stderr: expect.stringMatching(/line 3 .*cut off.*--pad-rows/) };
+  expect(await run(['produce', 'cut', fileWith('cut.csv', text), '--csv'])).toMatchObject(failure);
+  expect(await run('produce cut --csv', text)).toMatchObject(failure);
+  expect(await read('cut')).toBe('{"id":"1","price":"15","currency":"EUR"}\n');
+});
+
+it('cluster replace fails for an id that the cluster does not have', async () => {
+  const stderr = expect.stringContaining('no such broker');
+  expect(await run('cluster replace 44 --json')).toEqual({ code: 1, stdout: '', stderr });
+});
+
 it.each([
+  ['1', 1],
+  ['0', 0],
+  ['', 0],
+])('STREAMBUS_STRICT=%j gives doubtful input the exit code %i', async (value, code) => {
+  const environment = { STREAMBUS_BOOTSTRAP: test.broker.bootstrap, STREAMBUS_STRICT: value };
+  expect(await runCommand(['cluster', 'add', '4'], { environment })).toMatchObject({ code });
+});
+
+it('a filter searches the operators of other languages as text, unless --strict refuses them', async () => {
+  await run('produce logs', 'paid\nerror: key is null\n');
+  const args = ['consume', 'logs', '--from-beginning', '--exit-on-end', '--filter', 'key is null'];
+  expect(await run(args)).toEqual({
+    code: 0,
+    stdout: 'error: key is null\n',
+    stderr: oneWarning('SB_AMBIGUOUS_FILTER'),
+  });
+  expect(await run([...args, '--strict'])).toMatchObject({ code: 2, stdout: '' });
+});
+
+describe('schemas register', () => {
+  it.each([
+    ['json', '{"type":"object","required":["id"]}'],
+    ['avsc', '"string"'],
+    ['proto', 'syntax = "proto3"; import "place.proto"; message Order { Place to = 1; }'],
+  ])('takes the schema out of the output of show --json: %s', async (subject, schema) => {
+    await run(['schemas', 'register', 'place', fileWith('place.proto', 'syntax = "proto3"; message Place {}')]);
+    const references = subject === 'proto' ? ['--reference', 'place.proto=place:1'] : [];
+    const first = await run(['schemas', 'register', subject, fileWith(`order.${subject}`, schema), ...references]);
+    const shown = fileWith('shown.json', (await run(['schemas', 'show', subject, '--json'])).stdout);
+    expect(await run(['schemas', 'register', subject, shown])).toEqual({ ...first, code: 0, stderr: '' });
+    expect(await run(['schemas', 'check', shown, '--subject', subject])).toMatchObject({ code: 0 });
+  });
+
+  it('refuses a document without keywords only as the successor of a real schema', async () => {
+    for (const text of ['{"schema":"public"}', '{"openapi":"3.1.0"}'])
+      expect(await run('schemas register documents -', text)).toMatchObject({ code: 0 });
+    await run('schemas register real -', '{"type":"object"}');
+    expect(await run('schemas register real -', '{"id":1}')).toMatchObject({ code: 2, stdout: '' });
+    const stdout = expect.stringContaining('version 2');
+    expect(await run('schemas register real - --type json', '{"id":1}')).toMatchObject({ code: 0, stdout });
+  });
+});
+
+it.each([
+  ['followed-line', ['--follow'], 'one\ntw', ''],
+  ['followed-row', ['--follow', '--csv'], 'name\none\n"two\n', ''],
   ['waiting', [], 'one\n', 'two\n'],
   ['half-a-line', [], 'one\ntw', ''],
   ['half-a-row', ['--csv'], 'name\none\n"two\n', ''],

@@ -84,7 +84,7 @@ it('shows who reads a partition, and changes nothing while the group has members
     expect(stdout).toMatch(/^live: classic group, Stable, 1 member, lag 0, /);
     const altered = await groups('alter', 'live', '--config', 'consumer.session.timeout.ms=50000');
     expect(altered.stderr).toBe(
-      'streambus: "live" is a classic group, which does not use consumer.session.timeout.ms\n',
+      'streambus: "live" is a classic group, which does not use consumer.session.timeout.ms [SB_GROUP_SETTING_UNUSED]\n',
     );
     expect(stdout).toMatch(/^orders-1 +0 +5 +5 +streambus-cli-\w+ at 127\.0\.0\.1$/m);
   }, waitOptions);
@@ -169,7 +169,9 @@ it('changes the settings of groups, also before they exist', async () => {
   const reset = 'share.auto.offset.reset';
   const plan = await groups('alter', 'packers', '--config', `${reset}=earliest`, '--dry-run');
   expect(plan.stdout).toMatch(/^GROUP +SETTING +FROM +TO\npackers +share\.auto\.offset\.reset +latest +earliest\n$/);
-  expect(plan.stderr).toBe('streambus: there is no group "packers" (the settings apply as soon as the group exists)\n');
+  expect(plan.stderr).toBe(
+    'streambus: there is no group "packers" (the settings apply as soon as the group exists) [SB_GROUP_SETTING_UNUSED]\n',
+  );
   await commit('packers', { 0: 6 });
   const settings = async (): Promise<unknown> =>
     JSON.parse((await groups('describe', 'packers', '--json')).stdout)[0].configs;

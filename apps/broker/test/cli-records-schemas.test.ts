@@ -88,7 +88,9 @@ it('records without a readable schema are printed as they are, with the reason',
   await client.send('mixed', { value: Uint8Array.of(0, 0, 9, 9, 9, 1) });
   const { code, stdout, stderr } = await run(['consume', 'mixed', '--decode', '--from-beginning', '--exit-on-end']);
   expect([code, stdout]).toEqual([0, '"fits"\nplain\n\0\0\t\t\t\x01\n']);
-  expect(stderr).toBe('streambus: the value at offset 2 of mixed-0 is not decoded: no schema has the id 592137\n');
+  expect(stderr).toBe(
+    'streambus: the value at offset 2 of mixed-0 is not decoded: no schema has the id 592137 [SB_NOT_DECODED]\n',
+  );
 });
 
 it('the next address is asked for schemas if a broker does not respond', async () => {

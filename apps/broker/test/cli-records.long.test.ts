@@ -154,9 +154,9 @@ it('produce fails when it is interrupted while stdin is redirected from a file',
 it.each([
   ['a pipe', false, 1, 'interrupted by SIGTERM while reading stdin (records sent before: 1)'],
   ['a terminal', true, 0, 'sent'],
-])('a signal ends produce --strict from %s', async (_, isTerminal, code, text) => {
+])('a signal ends produce from %s', async (_, isTerminal, code, text) => {
   const topic = `signal-${code}`;
-  const command = startCommand(['produce', topic, '--strict', '--bootstrap', test.broker.bootstrap], { isTerminal });
+  const command = startCommand(['produce', topic, '--bootstrap', test.broker.bootstrap], { isTerminal });
   command.stdin.write('one\ntw');
   await expect.poll(() => read(topic).catch(() => '')).toBe('one\n');
   command.stop('SIGTERM');

@@ -133,7 +133,7 @@ it.each(['', ':.staging:'])('level and delete name the target of an alias in the
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ alias: 'current' }),
   });
-  const stderr = `streambus: warning: ${alias} is an alias, so this applies to ${target}\n`;
+  const stderr = `streambus: warning: ${alias} is an alias, so this applies to ${target} [SB_SUBJECT_ALIAS]\n`;
   expect.soft(await run('level', alias, '--set', 'full')).toEqual({ code: 0, stdout: 'full\n', stderr });
   writeFileSync(path, '"long"');
   expect.soft(await run('register', alias, path)).toMatchObject({ code: 1 });
@@ -193,6 +193,6 @@ it.each([
   ['level', 'full'],
   ['mode', 'readwrite'],
 ])('setting the %s of a misspelled subject warns', async (command, value) => {
-  const stderr = 'streambus: warning: the subject ordres has no versions\n';
+  const stderr = 'streambus: warning: the subject ordres has no versions [SB_SUBJECT_UNUSED]\n';
   expect(await run(command, 'ordres', '--set', value)).toMatchObject({ code: 0, stderr });
 });

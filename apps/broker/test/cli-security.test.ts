@@ -255,6 +255,8 @@ it('removes ACLs of all users on all resources only with a confirmation under --
     ['--host *', '--deny read', '--prefixed'].map((each) => asAdmin(`acls remove ${each} --strict`)),
   );
   for (const refusal of refusals) expect(refusal).toMatch(/User:ivan.*add --yes to confirm/s);
-  expect(JSON.parse(await asAdmin('acls remove --host 10.0.0.7 --json'))).toHaveLength(1);
-  expect(JSON.parse(await asAdmin('acls remove --deny read --yes --json'))).toHaveLength(3);
+  const remove = async (args: string): Promise<unknown> =>
+    JSON.parse((await asAdmin(`acls remove ${args} --json`)).replace(/^to undo this.*/ms, ''));
+  expect(await remove('--host 10.0.0.7')).toHaveLength(1);
+  expect(await remove('--deny read --yes')).toHaveLength(3);
 });

@@ -118,6 +118,22 @@ it('refuses a key for a queue with several partitions', async () => {
     expect(await run(...args, '--key', 'k')).toMatchObject({ code: 1, stderr: expect.stringContaining('partition') });
 });
 
+it('retry --all reports the jobs that it skips, and --include-superseded retries them', async () => {
+  const { name, mails } = await openQueue();
+  for (const id of ['a', 'b']) await mails.add('old', { id });
+  const worker = mails.work({ onError() {} }, ({ data }) => data === 'old' && Promise.reject(new Error('bounced')));
+  await expect.poll(() => mails.counts()).toMatchObject({ failed: 2 });
+  await mails.add('new', { id: 'a' });
+  await expect.poll(() => mails.get('a')).toBeUndefined();
+  await worker.close();
+  const some = await run('retry', name, '--all', '--json');
+  expect(JSON.parse(some.stdout)).toEqual({ jobs: 1, skipped: 1 });
+  expect(some.stderr).toMatch(/skipped 1 job.*--include-superseded/);
+  const rest = await run('retry', name, '--all', '--include-superseded', '--json');
+  expect([JSON.parse(rest.stdout), rest.stderr]).toEqual([{ jobs: 1, skipped: 0 }, '']);
+  expect(await run('retry', name, 'a', '--include-superseded')).toMatchObject({ code: 2 });
+});
+
 it('warns before an id retries or discards a superseded failure, and names its ref', async () => {
   const { name, mails } = await openQueue();
   await mails.add('old', { id: 'a' });

@@ -1,3 +1,4 @@
+import { adviseOnOperator, refuseOperator } from './foreign-syntax.ts';
 import { type Filter, Parser } from './parser.ts';
 
 export type { Filter };
@@ -5,6 +6,8 @@ export type { Filter };
 export interface FilterOptions {
   /** The time zone for times that specify none, such as `Asia/Tokyo`. Default: `UTC`. */
   readonly timeZone?: string;
+  /** Refuses operators of other languages, such as `like`, instead of searching them as text. Default false. */
+  readonly strict?: boolean;
 }
 
 /**
@@ -15,8 +18,15 @@ export interface FilterOptions {
  * @returns undefined for an empty expression
  * @throws FilterError that says where the expression is wrong
  */
-export function compileFilter(expression: string, { timeZone = 'UTC' }: FilterOptions = {}): Filter | undefined {
-  return expression.trim() === '' ? undefined : new Parser(expression, timeZone).parse();
+export function compileFilter(
+  expression: string,
+  { timeZone = 'UTC', strict }: FilterOptions = {},
+): Filter | undefined {
+  if (expression.trim() === '') return undefined;
+  const parser = new Parser(expression, timeZone);
+  const filter = parser.parse();
+  if (strict && parser.foreignOperator !== undefined) refuseOperator(parser.foreignOperator);
+  return filter;
 }
 
 /**
@@ -30,5 +40,5 @@ export function adviseOnFilter(expression: string): string | undefined {
   if (expression.trim() === '') return undefined;
   const parser = new Parser(expression, 'UTC');
   parser.parse();
-  return parser.advice;
+  return parser.foreignOperator === undefined ? parser.advice : adviseOnOperator(parser.foreignOperator);
 }

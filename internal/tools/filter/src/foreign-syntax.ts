@@ -8,20 +8,20 @@ const foreignOperator =
   /^(?:[ir]?like|regexp?|eq|neq?|[gl](?:t|te|e)|(?:starts|begins|ends)_with|beginswith|[~^$*%]+)$/i;
 
 /**
- * Refuses a word that is about to be searched as text, but is meant as an operator or a field. Such a search would
- * find nothing, and say nothing.
+ * Finds what may be meant as an operator, at or after a word that is about to be searched as text. `key is null` is
+ * both a condition of SQL and a line of a log.
  *
  * @param hasComparison - whether the expression compares any field
- * @throws FilterError
  */
-export function refuseForeignSyntax(tokens: readonly Token[], at: number, hasComparison: boolean): void {
+export function findForeignOperator(tokens: readonly Token[], at: number, hasComparison: boolean): Token | undefined {
   const [word, next] = [tokens[at], tokens[at + 1]];
-  if (word?.kind !== 'word' || next === undefined) return;
+  if (word?.kind !== 'word' || next === undefined) return undefined;
   const isAlone = next.kind === 'end' || isSymbol(next, ')') || isWord(next, 'and', 'or', '&&', '||');
-  if (startsLikePath(word.text) && !isPath(word.text)) refuseOperator(word);
-  if (isPath(word.text) && !isAlone) refuseOperator(next);
-  if (isField(word.text) && beginsComparison(tokens.slice(at + 1, at + 5))) refuseOperator(next);
-  if (hasComparison && /^(?:[-+*/%^~&|,;?:]+|xor|nor|nand|(?:&&|\|\|).*)$/i.test(word.text)) refuseOperator(word);
+  if (startsLikePath(word.text) && !isPath(word.text)) return word;
+  if (isPath(word.text) && !isAlone) return next;
+  if (isField(word.text) && beginsComparison(tokens.slice(at + 1, at + 5))) return next;
+  if (hasComparison && /^(?:[-+*/%^~&|,;?:]+|xor|nor|nand|(?:&&|\|\|).*)$/i.test(word.text)) return word;
+  return undefined;
 }
 
 /** Whether these tokens after a field are a comparison in another language, such as `is not null`. */
@@ -34,6 +34,10 @@ function beginsComparison(tokens: readonly Token[]): boolean {
   if (isWord(first, 'between')) return /^-?\d/.test(second.text) || second.kind === 'text';
   if (isWord(first, 'starts', 'ends')) return isWord(second, 'with') && third?.kind !== 'end';
   return isWord(first, 'matches', 'equals', 'includes') && (second.kind === 'text' || second.text.startsWith('/'));
+}
+
+export function adviseOnOperator({ text }: Token): string {
+  return `${JSON.stringify(text)} is not an operator, and is searched as text, which quotes confirm; ${allowed}`;
 }
 
 /** @throws FilterError */

@@ -1,6 +1,6 @@
 import { type Compare, comparisons, type Operand, readNumber } from './compare.ts';
 import { type Filterable, fieldOf, isField, isNumberField, isPath } from './fields.ts';
-import { refuseForeignSyntax, refuseOperator } from './foreign-syntax.ts';
+import { findForeignOperator, refuseOperator } from './foreign-syntax.ts';
 import { adviseOnOperand } from './operand-advice.ts';
 import { hasText } from './text.ts';
 import { timeOf } from './time.ts';
@@ -22,6 +22,8 @@ interface Operator {
 export class Parser {
   /** Explains the first part that may not mean what its author expects. */
   advice: string | undefined;
+  /** The first word that is searched as text, but may be an operator of another language. */
+  foreignOperator: Token | undefined;
   readonly #expression: string;
   readonly #tokens: readonly Token[];
   readonly #timeZone: string;
@@ -134,10 +136,11 @@ export class Parser {
   }
 
   #text(): Filter {
-    refuseForeignSyntax(this.#tokens, this.#at, this.#hasComparison);
+    const foreign = findForeignOperator(this.#tokens, this.#at, this.#hasComparison);
+    this.foreignOperator ??= foreign;
     const token = this.#tokenAt(this.#at++);
     const filters = [token.text, ...(token.alternatives ?? [])].map(search);
-    if (token.kind === 'word' && isPath(token.text)) {
+    if (foreign === undefined && token.kind === 'word' && isPath(token.text)) {
       // `value.paid` may ask for the field, and `value.serializer` for the text.
       const read = fieldOf(token);
       filters.push((record) => read(record).some((found) => found !== null && found !== false));

@@ -50,33 +50,45 @@ describe('a search', () => {
   );
 
   it.each([
-    'value.total between 1 and 9',
-    'value.total gt 1',
-    'value.total in [4, 5]',
     'value.total in (4 5)',
     'value.total in ()',
     'value.total in (4, 5',
-    'value.total > 1 & value.total < 9',
     'value.total > 1, value.total < 9',
+    'value.tags[*] == 1',
+    'value.tags[-1] == 2',
+    'key =~ k',
+    'size > 1kb',
+  ])('refuses: %s', (expression) => expect(() => compileFilter(expression)).toThrow(FilterError));
+
+  it.each([
+    'value.total between 1 and 9',
+    'value.total gt 1',
+    'value.total in [4, 5]',
+    'value.total > 1 & value.total < 9',
     'value.total > 1 xor value.paid == true',
     'value.total > 1 + 2',
     'value.total > 1 &&',
     'value.total:5',
     'value.item.includes("flat")',
     'contains(value.item, "flat")',
-    'value.tags[*] == 1',
-    'value.tags[-1] == 2',
     'key is not null',
     'key like k%',
-    'key =~ k',
     'key starts with k',
-    'size > 1kb',
-  ])('refuses: %s', (expression) => expect(() => compileFilter(expression)).toThrow(FilterError));
+  ])('advises on, and with strict refuses: %s', (expression) => {
+    expect(adviseOnFilter(expression)).toContain('is not an operator');
+    expect(() => compileFilter(expression, { strict: true })).toThrow(FilterError);
+  });
 
-  it.each(['key not found', 'value is too large', 'time in ms', 'missing key.', 'started and not finished', 'a | b'])(
-    'takes as text: %s',
-    (text) => expect(finds(text, JSON.stringify({ text }))).toBe(true),
-  );
+  it.each([
+    'key is null',
+    'value.serializer config',
+    'key not found',
+    'value is too large',
+    'time in ms',
+    'missing key.',
+    'started and not finished',
+    'a | b',
+  ])('takes as text: %s', (text) => expect(finds(text, JSON.stringify({ text }))).toBe(true));
 
   it('still excludes the word after "not", and says that it may be meant as text', () => {
     expect(['coffee', 'decaf coffee'].map((text) => finds('coffee not decaf', text))).toEqual([true, false]);

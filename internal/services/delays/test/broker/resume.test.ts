@@ -30,9 +30,16 @@ it.each([
   [['--skip-missed'], 0, /^$/],
   [['--send-missed'], 3, /^$/],
 ])('schedules resume %j sends %i runs of the pause', async (flags, runs, stderr) => {
+  vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', '1');
+  onTestFinished(() => void vi.unstubAllEnvs());
   const { run, sentRuns } = await pausedSchedule();
   expect(await run('resume', ...flags)).toMatchObject({ code: 0, stderr: expect.stringMatching(stderr) });
   expect(await sentRuns()).toBe(runs);
+});
+
+it('schedules resume is silent without upgrade notices', async () => {
+  const { run } = await pausedSchedule();
+  expect(await run('resume')).toMatchObject({ code: 0, stderr: '' });
 });
 
 it.each([
@@ -45,6 +52,8 @@ it.each([
   const transport: AdminTransport = { call: (_target, api, request) => client.call(api, 0, request as never) };
   const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => emitWarning.mockRestore());
+  vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', '1');
+  onTestFinished(() => void vi.unstubAllEnvs());
   await resumeSchedule(transport, 'invoices/daily', options);
   expect(await sentRuns()).toBe(runs);
   expect(emitWarning.mock.calls.filter(([text]) => String(text).includes('sendMissed'))).toHaveLength(warnings);

@@ -1,5 +1,5 @@
 import { type Acl, aclCodes } from '@streambus/client/admin';
-import type { Operation, ResourceType } from '@streambus/security';
+import type { AccessRule, Operation, ResourceType } from '@streambus/security';
 
 /** The operations that brokers check for each type of resource. `all` is allowed for each. */
 export const resourceOperations: Readonly<Record<ResourceType, readonly Operation[]>> = {
@@ -22,4 +22,13 @@ export function inOrder(acls: readonly Acl[]): readonly Acl[] {
     JSON.stringify([principal, resourceType, resourceName, permission, operation, host, pattern]);
   const distinct = new Map(acls.map((acl) => [keyOf(acl), acl]));
   return [...distinct].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, acl]) => acl);
+}
+
+/** Only the literal name `*` is a wildcard. Unlike topics, other resources may have that character in their names. */
+export function hasOrdinaryStar({ resourceName, pattern }: AccessRule): boolean {
+  return resourceName.includes('*') && (resourceName !== '*' || pattern !== 'literal');
+}
+
+export function hasEffect(operation: Operation, { resourceType }: Pick<AccessRule, 'resourceType'>): boolean {
+  return operation === 'all' || resourceOperations[resourceType].includes(operation);
 }

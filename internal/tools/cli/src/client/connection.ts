@@ -56,19 +56,38 @@ export function addBootstrapAliases(command: Command): void {
   addAliases(command, { '--bootstrap-server': '--bootstrap', '--broker-list': '--bootstrap' });
 }
 
+function isDefaultAddress(list = ''): boolean {
+  return list.split(',').some(
+    (address) =>
+      address
+        .trim()
+        .replace(/^\w+:\/\//, '')
+        .replace('localhost', '127.0.0.1') === defaultBootstrap,
+  );
+}
+
 /**
  * Reads the connection options of a command, and the files that they name.
  *
  * @throws CliError for an invalid option
  */
 export async function readConnection(options: ConnectionOptions, context: CliContext): Promise<ClientConnection> {
-  const { bootstrap: configured, untrimmedPassword, ...security } = await readSecurity(options, context);
+  const {
+    bootstrap: configured,
+    ignoredAddress,
+    untrimmedPassword,
+    ...security
+  } = await readSecurity(options, context);
   const sources = [
     ['--bootstrap', options.bootstrap],
     ['STREAMBUS_BOOTSTRAP', context.environment['STREAMBUS_BOOTSTRAP'] || undefined],
     ['bootstrap.servers', configured],
   ];
   const [source, text = defaultBootstrap] = sources.find(([, value]) => value !== undefined) ?? [];
+  if (source === undefined && ignoredAddress !== undefined && !isDefaultAddress(ignoredAddress.address)) {
+    const message = `${ignoredAddress.problem}, so the command would go to ${defaultBootstrap}; correct that, or name the cluster with --bootstrap`;
+    throw new CliError('CLI_USAGE', message);
+  }
   const bootstrapBrokers = text.split(',').map((address) => address.trim().replace(/^PLAINTEXT:\/\//i, ''));
   for (const address of bootstrapBrokers) {
     if ((parseSocketAddress(address)?.port ?? 0) > 0) continue;

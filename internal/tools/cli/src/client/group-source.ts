@@ -1,5 +1,6 @@
 import type { ClusterLink, GroupWork } from '@streambus/client/tools';
 import { delay, nameSome } from '@streambus/runtime';
+import type { OnWarning } from '../output/warning.ts';
 import type { ConsumedRecord, RecordSource } from '../records/record.ts';
 import { replacedError, toConsumed } from './partition-source.ts';
 
@@ -15,11 +16,11 @@ export interface GroupSourceOptions {
   /** Ends at the offsets that the assigned partitions had at the start. */
   readonly exitOnEnd: boolean;
   readonly stop: AbortSignal;
-  readonly notice: (text: string) => void;
+  readonly notice: OnWarning;
   /** Receives a message about records that no longer exist. */
-  readonly onSkipped: (problem: string) => void;
+  readonly onSkipped: OnWarning;
   /** Receives a message about records that were written out, but whose offsets `close` could not commit. */
-  readonly onUncommitted: (problem: string) => void;
+  readonly onUncommitted: OnWarning;
 }
 
 /** Records are written together up to this number. */
@@ -55,7 +56,10 @@ export async function createGroupSource(options: GroupSourceOptions): Promise<Re
       // An offset beyond the end was committed for an earlier log.
       if (exitOnEnd && reason === 'replaced' && to <= endOf(topic, partition))
         throw replacedError({ topic, partition });
-      onSkipped(`${topic}-${partition} continues after offset ${to - 1}: records from offset ${from} on are gone`);
+      onSkipped(
+        `${topic}-${partition} continues after offset ${to - 1}: records from offset ${from} on are gone`,
+        'SB_RECORDS_GONE',
+      );
     },
   });
   const { clock } = cluster.ports;
@@ -83,7 +87,8 @@ export async function createGroupSource(options: GroupSourceOptions): Promise<Re
       const found = await Promise.race([waiting, delay(clock, lookEveryMs).then(() => 'none' as const)]);
       if (found !== 'none') break;
       if (!isAtEnd()) continue;
-      if (consumer.positions?.length === 0) options.notice(`other members of the group ${group} have all partitions`);
+      if (consumer.positions?.length === 0)
+        options.notice(`other members of the group ${group} have all partitions`, 'SB_NO_PARTITIONS');
       return undefined;
     }
     const work = await waiting;
@@ -127,7 +132,10 @@ export async function createGroupSource(options: GroupSourceOptions): Promise<Re
       cluster.close();
       if (uncommitted.length === 0) return;
       const names = nameSome(uncommitted.map(({ topic, partition }) => `${topic}-${partition}`));
-      options.onUncommitted(`the offsets of ${names} were not committed, so the group ${group} may repeat records`);
+      options.onUncommitted(
+        `the offsets of ${names} were not committed, so the group ${group} may repeat records`,
+        'SB_OFFSETS_UNCOMMITTED',
+      );
     },
   };
 }

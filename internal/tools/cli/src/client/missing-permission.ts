@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { subjectOf } from '@streambus/certificates';
 import { delaysTopicName, isInternalTopic } from '@streambus/kafka';
 import type { Operation, ResourceType } from '@streambus/security';
+import { shellWord } from '../output/shell-word.ts';
 import type { ClientConnection } from './client-connection.ts';
 
 /** A permission that a request needs. */
@@ -12,7 +13,7 @@ export interface RequiredPermission {
   readonly name?: string;
 }
 
-const flags: Readonly<Record<ResourceType, string>> = {
+export const resourceFlags: Readonly<Record<ResourceType, string>> = {
   topic: '--topic',
   group: '--group',
   cluster: '--cluster',
@@ -50,8 +51,8 @@ export function describeMissingPermission(
     return `${error}: ${name} is an internal topic, which only the brokers create and change`;
   const resource = name === undefined ? `the ${type}` : `${wordsOf(type)} ${name}`;
   const subject = user === undefined ? 'this user' : `user ${user}`;
-  const target = name === undefined ? flags[type] : `${flags[type]} ${quoted(name)}`;
-  const command = `streambus acls add ${user === undefined ? 'USER' : quoted(user)} --allow ${operation} ${target}`;
+  const target = name === undefined ? resourceFlags[type] : `${resourceFlags[type]} ${shellWord(name)}`;
+  const command = `streambus acls add ${user === undefined ? 'USER' : shellWord(user)} --allow ${operation} ${target}`;
   const message = `${error}: ${subject} has no "${operation}" permission on ${resource}; "${command}" grants it`;
   const isDelays = operation === 'read' && type === 'topic' && name === delaysTopicName;
   return isDelays
@@ -61,9 +62,4 @@ export function describeMissingPermission(
 
 function wordsOf(type: ResourceType): string {
   return type.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
-}
-
-/** Quotes a string for a shell. */
-function quoted(text: string): string {
-  return /^[\w.,:=@/-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }

@@ -1,5 +1,6 @@
 import type { ClusterLink } from '@streambus/client/tools';
 import { CliError } from '../base/errors.ts';
+import type { OnWarning } from '../output/warning.ts';
 import type { EndPosition, StartPosition } from './start-position.ts';
 
 /** The offsets that a partition has. */
@@ -26,7 +27,7 @@ export interface StartDependencies {
   /** 1 to read committed records only. */
   readonly isolationLevel: number;
   /** Receives a message about requested records that no longer exist. */
-  readonly notice: (text: string) => void;
+  readonly notice: OnWarning;
   /** Finds where the last records of each partition begin. */
   readonly findLast: (topic: string, ranges: readonly Range[], records: number) => Promise<ReadonlyMap<number, number>>;
 }
@@ -98,9 +99,10 @@ function requireReached(flag: string, topic: string, ranges: readonly Range[], o
   throw new CliError('CLI_FAILED', message);
 }
 
-function checkOffset(topic: string, ranges: readonly Range[], offset: bigint, notice: (text: string) => void): void {
+function checkOffset(topic: string, ranges: readonly Range[], offset: bigint, notice: OnWarning): void {
   requireReached('--offset', topic, ranges, offset);
   for (const { partition, start } of ranges) {
-    if (offset < start) notice(`${topic}-${partition} begins at offset ${start}: earlier records were deleted`);
+    if (offset < start)
+      notice(`${topic}-${partition} begins at offset ${start}: earlier records were deleted`, 'SB_RECORDS_GONE');
   }
 }

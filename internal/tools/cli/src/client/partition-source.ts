@@ -7,6 +7,7 @@ import {
   type KafkaRecord,
 } from '@streambus/kafka';
 import { type Clock, fallbackTo } from '@streambus/runtime';
+import type { OnWarning } from '../output/warning.ts';
 import type { ConsumedRecord, RecordSource } from '../records/record.ts';
 import { findStarts, type StartDependencies, type StartOffset } from './partition-offsets.ts';
 import type { StartPosition } from './start-position.ts';
@@ -21,7 +22,7 @@ export interface PartitionSourceOptions extends StartDependencies {
   /** Whether an offset is only in the remote storage. */
   readonly isRemote: (topic: string, partition: number, offset: number) => Promise<boolean>;
   /** Receives a message about records that no longer exist. Default: `notice`. */
-  readonly onSkipped?: (problem: string) => void;
+  readonly onSkipped?: OnWarning;
 }
 
 /** Fetched ahead while records are written. */
@@ -106,7 +107,10 @@ async function explainStall(
   if (source === undefined) return;
   const { topic, partition, offset } = source;
   if (await isRemote(topic, partition, offset).catch(fallbackTo(false)))
-    notice(`${topic}-${partition} waits for the remote storage at offset ${offset}; see "streambus backup status"`);
+    notice(
+      `${topic}-${partition} waits for the remote storage at offset ${offset}; see "streambus backup status"`,
+      'SB_REMOTE_READ_WAITS',
+    );
 }
 
 /** Resolves when there may be records, or when it is time to check whether the partitions are readable. */
@@ -138,13 +142,16 @@ export function replacedError({ topic, partition }: { readonly topic: string; re
 }
 
 /** Retention may be faster than the reader. */
-function report({ source, missing }: FetchedBatch, notice: (text: string) => void): void {
+function report({ source, missing }: FetchedBatch, notice: OnWarning): void {
   if (missing === undefined) return;
   const { reason, from, to } = missing;
   const [next, lost] =
     reason === 'deleted' ? [to, 'were deleted before they were read'] : [from, 'are gone from the log'];
   const first = reason === 'deleted' ? from : to;
-  notice(`${source.topic}-${source.partition} continues at offset ${next}: records from offset ${first} on ${lost}`);
+  notice(
+    `${source.topic}-${source.partition} continues at offset ${next}: records from offset ${first} on ${lost}`,
+    'SB_RECORDS_GONE',
+  );
 }
 
 const compression = createCompression();

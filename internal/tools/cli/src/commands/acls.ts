@@ -17,7 +17,7 @@ import { didYouMean } from '@streambus/settings';
 import { type Command, InvalidArgumentError } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
-import { inOrder, operationNames, resourceOperations } from '../client/access-rules.ts';
+import { hasEffect, hasOrdinaryStar, inOrder, operationNames, resourceOperations } from '../client/access-rules.ts';
 import { noteOnRules } from '../client/authentication-methods.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../client/connection.ts';
 import { failAs } from '../client/refusals.ts';
@@ -27,6 +27,8 @@ import { toWarning, warnOrRefuse } from '../options/strict.ts';
 import { type ConfirmOption, confirm } from '../output/confirm.ts';
 import { printResult, type ResultOptions } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
+import { advise } from '../output/warning.ts';
+import { formatUndo } from './acls/undo.ts';
 
 const examples = `
 An ACL allows or denies a user an operation on a resource. Without an ACL, only
@@ -53,12 +55,17 @@ interface ResourceOptions {
   readonly subject?: readonly string[];
   readonly registry?: true;
   readonly prefixed?: true;
+  readonly asIs?: true;
 }
 
 interface RuleOptions extends ResultOptions, ConnectionOptions, ResourceOptions {
   readonly allow?: readonly Operation[];
   readonly deny?: readonly Operation[];
   readonly host?: readonly string[];
+}
+
+interface RemoveOptions extends RuleOptions, ConfirmOption {
+  readonly dryRun?: true;
 }
 
 /** `streambus acls …`: what users may do. */
@@ -72,29 +79,31 @@ export function define(command: Command, context: CliContext): void {
 function defineAdd(command: Command, context: CliContext): void {
   command
     .description('add ACLs: one for each operation, resource and host')
-    .argument('<USER>', "name of the user; '*' stands for all");
+    .argument('<USER>', "name of the user; '*' stands for all")
+    .option('--as-is', 'take principals with their type, as in Group:ops, and accept ACLs that have no effect');
   addRuleOptions(command);
   command.action(async (user: string, options: RuleOptions) => {
+    const principal = options.asIs ? user : principalOf(user);
     // An unset shell variable would otherwise add an ACL that applies to no user.
-    if (principalOf(user) === 'User:')
+    if (principal === (options.asIs ? '' : 'User:'))
       throw new CliError('CLI_USAGE', "the user name is empty; '*' stands for all users");
-    const rules = readRules(principalOf(user), options);
+    const rules = readRules(principal, options);
     const starred = rules.find(hasOrdinaryStar);
-    if (starred !== undefined) {
+    if (starred !== undefined && !options.asIs) {
       const problem = `the "*" of ${JSON.stringify(starred.resourceName)} is not a wildcard, and matches only itself`;
-      warnOrRefuse(context, options, `${problem}; for a prefix, leave it out and add --prefixed`);
+      warnOrRefuse(
+        context,
+        options,
+        `${problem}; for a prefix, leave it out and add --prefixed`,
+        'SB_ACL_LITERAL_STAR',
+      );
     }
     const transport = createTransport(await readConnection(options, context), 'cannot add ACLs');
     await createAcls(transport, rules).catch(failAs('cannot add ACLs'));
     printResult(context, options, rules, formatRules(rules));
-    const note = await noteOnRules(transport, principalOf(user));
-    if (note !== undefined) context.stderr.write(`streambus: ${note}\n`);
+    const note = await noteOnRules(transport, principal);
+    if (note !== undefined) advise(context, note, 'SB_ACL_WITHOUT_EFFECT');
   });
-}
-
-/** Only the literal name `*` is a wildcard. Unlike topics, other resources may have that character in their names. */
-function hasOrdinaryStar({ resourceName, pattern }: AccessRule): boolean {
-  return resourceName.includes('*') && (resourceName !== '*' || pattern !== 'literal');
 }
 
 function defineList(command: Command, context: CliContext): void {
@@ -123,29 +132,51 @@ function defineRemove(command: Command, context: CliContext): void {
   command
     .description('remove the ACLs that have all of the given properties')
     .argument('[USER]', 'name of the user; default: the ACLs of all users')
-    .option('--yes', 'confirm a removal that names no user, resource or address; a script needs it only with --strict');
+    .option(
+      '--yes',
+      'confirm a removal that names no user or resource; a script needs it for the denials of several users',
+    )
+    .option('--dry-run', 'show the ACLs, and remove nothing');
   addRuleOptions(command);
-  command.action(async (user: string | undefined, options: RuleOptions & ConfirmOption) => {
+  command.action(async (user: string | undefined, options: RemoveOptions) => {
     const filters = readFilters(user, options);
     if (filters.some((filter) => Object.values(filter).every((value) => value === undefined)))
       throw new CliError('CLI_USAGE', 'this would remove every ACL; name a user or a resource');
-    const transport = createTransport(await readConnection(options, context), 'cannot remove ACLs');
-    const isBroad = filters.some(
-      ({ principal, resourceName, host = '*' }) => !principal && !resourceName && host === '*',
-    );
-    const consequence = 'this removes ACLs of all users on all resources';
-    const isUnconfirmed = isBroad && options.yes !== true;
-    if (isUnconfirmed && (context.stdin.isTTY === true || options.strict === true)) {
-      context.stderr.write(formatRules(await findRules(transport, filters).catch(failAs('cannot remove ACLs'))));
-      await confirm(context, 'Remove these ACLs?', consequence);
-    } else if (isUnconfirmed) {
-      const warning = 'removing ACLs of all users on all resources; --strict refuses that, and --yes ends this warning';
-      context.stderr.write(`streambus: ${toWarning(warning)}\n`);
+    const connection = await readConnection(options, context);
+    const transport = createTransport(connection, 'cannot remove ACLs');
+    const findMatches = async () => inOrder(await findRules(transport, filters).catch(failAs('cannot remove ACLs')));
+    if (options.dryRun) {
+      const rules = await findMatches();
+      const text = rules.length === 0 ? 'there are no such ACLs\n' : `would remove:\n${formatRules(rules)}`;
+      return printResult(context, options, rules, text);
     }
+    if (options.yes !== true && filters.some(({ principal, resourceName }) => !principal && !resourceName))
+      await confirmUnnamed(await findMatches(), options, context);
     const rules = inOrder((await deleteAcls(transport, filters).catch(failAs('cannot remove ACLs'))).flat());
     const text = rules.length === 0 ? 'there were no such ACLs\n' : `removed:\n${formatRules(rules)}`;
     printResult(context, options, rules, text);
+    // The address is spelled out, because the commands may be run in another environment.
+    if (rules.length > 0)
+      context.stderr.write(formatUndo(rules, { ...options, bootstrap: connection.bootstrapBrokers.join(',') }));
   });
+}
+
+/** A removal without a user or a resource is also what an empty shell variable gives. @throws CliError */
+async function confirmUnnamed(
+  rules: readonly AccessRule[],
+  options: RemoveOptions,
+  context: CliContext,
+): Promise<void> {
+  const denied = new Set(rules.filter(({ permission }) => permission === 'deny').map(({ principal }) => principal));
+  const widensAccess = denied.size > 1;
+  if (!widensAccess && options.host?.includes('*') === false) return;
+  if (widensAccess || context.stdin.isTTY === true || options.strict === true) {
+    context.stderr.write(formatRules(rules));
+    const what = widensAccess ? `the denials of ${denied.size} users` : 'ACLs of all users';
+    return confirm(context, 'Remove these ACLs?', `this removes ${what} on all resources`);
+  }
+  const warning = 'removing ACLs of all users on all resources; --strict refuses that, and --yes ends this warning';
+  advise(context, toWarning(warning), 'SB_ACL_BROAD_REMOVAL');
 }
 
 function addRuleOptions(command: Command): void {
@@ -201,7 +232,7 @@ function readResources(options: ResourceOptions): readonly Resource[] {
     ...named('transactionalId', options.transactionalId),
     ...named('cluster', options.cluster === true ? [clusterResource] : []),
     ...named('delegationToken', options.delegationToken),
-    ...named('user', options.userPrincipal?.map(principalOf)),
+    ...named('user', options.asIs ? options.userPrincipal : options.userPrincipal?.map(principalOf)),
     ...named('subject', options.subject),
     ...named('registry', options.registry === true ? [registryResource] : []),
   ];
@@ -216,21 +247,24 @@ function readRules(principal: string, options: RuleOptions): readonly AccessRule
     throw new CliError('CLI_USAGE', `the resource of the ACL is missing; allowed: ${types}`);
   }
   const pattern = options.prefixed === true ? 'prefixed' : 'literal';
+  const permitted = readOperations(options);
+  if (permitted.length === 0)
+    throw new CliError('CLI_USAGE', 'the operations of the ACL are missing; allowed: --allow or --deny');
+  const combine = (resource: Resource, operations: typeof permitted): readonly AccessRule[] =>
+    operations.flatMap((each) =>
+      (options.host ?? ['*']).map((host) => ({ principal, ...each, ...resource, pattern, host })),
+    );
+  if (options.asIs) return resources.flatMap((resource) => combine(resource, permitted));
   if (pattern === 'prefixed' && options.cluster === true)
     throw new CliError('CLI_USAGE', '--prefixed and --cluster cannot be combined: there is one cluster');
   if (pattern === 'prefixed' && options.registry === true)
     throw new CliError('CLI_USAGE', '--prefixed and --registry cannot be combined: there is one schema registry');
-  const permitted = readOperations(options);
-  if (permitted.length === 0)
-    throw new CliError('CLI_USAGE', 'the operations of the ACL are missing; allowed: --allow or --deny');
   for (const { operation } of permitted) requireEffect(operation, resources);
   const rules = resources.flatMap((resource) => {
     const own = permitted.filter(({ operation }) => hasEffect(operation, resource));
     if (own.length === 0) requireEffect(permitted[0]?.operation ?? 'all', [resource]);
-    return own.flatMap((each) =>
-      (options.host ?? ['*']).map((host) => ({ principal, ...each, ...resource, pattern, host })),
-    );
-  }) as readonly AccessRule[];
+    return combine(resource, own);
+  });
   const [problem] = rules.flatMap((rule) => aclProblem(rule) ?? []);
   if (problem !== undefined) throw new CliError('CLI_USAGE', problem);
   return rules;
@@ -244,10 +278,6 @@ function readOperations({
     ...allow.map((operation) => ({ permission: 'allow', operation }) as const),
     ...deny.map((operation) => ({ permission: 'deny', operation }) as const),
   ];
-}
-
-function hasEffect(operation: Operation, { resourceType }: Resource): boolean {
-  return operation === 'all' || resourceOperations[resourceType].includes(operation);
 }
 
 /** An operation need only apply to some of the resources, such as write when both a topic and a group are given. */

@@ -1,5 +1,6 @@
 import type { CliContext } from '../base/context.ts';
 import type { RecordDecoder } from '../client/schemas/decode-records.ts';
+import { advise, warn } from '../output/warning.ts';
 import type { ConsumedRecord, RecordSource } from '../records/record.ts';
 import { schemaHeaderOf } from '../records/schema-header.ts';
 import type { ConsumeOptions } from './consume-options.ts';
@@ -13,7 +14,7 @@ export async function copyRecords(
   onWritten: (records: number, bytes: number) => void,
 ): Promise<void> {
   let left = maxMessages;
-  if (filter?.advice !== undefined) context.stderr.write(`streambus: warning: --filter: ${filter.advice}\n`);
+  if (filter?.advice !== undefined) warn(context, `--filter: ${filter.advice}`, 'SB_AMBIGUOUS_FILTER');
   let mayNeedDecoding = filter !== undefined && decoder === undefined;
   while (left > 0) {
     const next = source.next();
@@ -23,7 +24,11 @@ export async function copyRecords(
     if (records === undefined || records === timedOut) return;
     const shown = decoder === undefined ? records : await decoder.decode(records);
     if (mayNeedDecoding && records.some(hasSchema)) {
-      context.stderr.write('streambus: records have a schema; add --decode, so that --filter sees their fields\n');
+      advise(
+        context,
+        'records have a schema; add --decode, so that --filter sees their fields',
+        'SB_FILTER_NEEDS_DECODE',
+      );
       mayNeedDecoding = false;
     }
     const matching = (filter === undefined ? shown : shown.filter(filter)).slice(0, left);

@@ -10,6 +10,7 @@ import { createPartitionSource, type PartitionSourceOptions } from '../client/pa
 import type { StartPosition } from '../client/start-position.ts';
 import { createTransport } from '../client/transport.ts';
 import { toWarning } from '../options/strict.ts';
+import { advise, type OnWarning } from '../output/warning.ts';
 import type { RecordSource } from '../records/record.ts';
 import { type ConsumeOptions, hasEnd, isolationLevels } from './consume-options.ts';
 
@@ -18,7 +19,7 @@ const timeoutMs = 15_000;
 
 export async function openSource(
   topics: readonly string[],
-  options: ConsumeOptions & { readonly from: StartPosition; readonly onProblem: (problem: string) => void },
+  options: ConsumeOptions & { readonly from: StartPosition; readonly onProblem: OnWarning },
   connection: ClientConnection,
   context: CliContext,
   stop: AbortSignal,
@@ -27,14 +28,14 @@ export async function openSource(
   const { group, partition, from, until, checkCrcs, onProblem } = options;
   const isolationLevel = isolationLevels[options.isolationLevel];
   const exitOnEnd = options.exitOnEnd === true;
-  const notice = (text: string): void => void context.stderr.write(`streambus: ${text}\n`);
+  const notice: OnWarning = (text, code) => advise(context, text, code);
   const cluster = await openCluster(reached, { timeoutMs });
   try {
     for (const topic of topics) await findTopic(cluster, topic, { partition });
     for (const topic of exitOnEnd && options.isolationLevel === 'read_committed' ? topics : []) {
       const problem = await describeOpenTransactions({ cluster, partition, until }, topic);
       if (problem !== undefined && options.strict) throw new CliError('CLI_FAILED', problem);
-      if (problem !== undefined) notice(toWarning(problem));
+      if (problem !== undefined) notice(toWarning(problem), 'SB_OPEN_TRANSACTION');
     }
     const onSkipped = hasEnd(options) ? onProblem : notice;
     const common = { cluster, topics, isolationLevel, checkCrcs, exitOnEnd, stop, notice, onSkipped };

@@ -21,10 +21,11 @@ import { toWarning, warnOrRefuse } from '../options/strict.ts';
 import { addWriterOptions } from '../options/text-options.ts';
 import { addTopicArgument, theTopics } from '../options/topic-argument.ts';
 import { stopOrClosedOutput } from '../output/stop-or-closed.ts';
+import { advise, type OnWarning } from '../output/warning.ts';
 import { formatOption } from '../records/format-notation.ts';
 import { createProgress } from '../records/progress.ts';
 import type { RecordSource } from '../records/record.ts';
-import { filterOption } from '../records/record-filter.ts';
+import { checkStrictFilter, filterOption } from '../records/record-filter.ts';
 import { copyRecords } from './consume-copy.ts';
 import { type ConsumeOptions, createWriter, hasEnd, isolationLevels, readStart, withEnd } from './consume-options.ts';
 import { createRecordOutput } from './consume-output.ts';
@@ -128,9 +129,9 @@ function groupOption(text: string): string {
 /** With `--strict`, a problem fails the command only at its end, so that a group gets past deleted records. */
 async function consume(topics: readonly string[], options: ConsumeOptions, context: CliContext): Promise<void> {
   let failure: string | undefined;
-  await printRecords(topics, options, context, (problem) => {
+  await printRecords(topics, options, context, (problem, code) => {
     if (options.strict) failure ??= problem;
-    else context.stderr.write(`streambus: ${toWarning(problem)}\n`);
+    else advise(context, toWarning(problem), code);
   });
   if (failure !== undefined) throw new CliError('CLI_FAILED', failure);
 }
@@ -140,13 +141,19 @@ async function printRecords(
   topics: readonly string[],
   options: ConsumeOptions,
   context: CliContext,
-  onProblem: (problem: string) => void,
+  onProblem: OnWarning,
 ): Promise<void> {
+  checkStrictFilter(options.filter, options);
   const from = readStart(options);
   const write = createWriter(options);
   const connection = await readConnection(options, context);
   if (options.exitOnEnd && from.kind === 'end' && (options.offset ?? options.group) === undefined)
-    warnOrRefuse(context, options, '--exit-on-end prints nothing when reading starts at the end; add --from-beginning');
+    warnOrRefuse(
+      context,
+      options,
+      '--exit-on-end prints nothing when reading starts at the end; add --from-beginning',
+      'SB_CONSUME_FROM_END',
+    );
   using stop = stopOrClosedOutput(context);
   let source: RecordSource | undefined;
   let decoder: RecordDecoder | undefined;
@@ -158,7 +165,7 @@ async function printRecords(
     source = await Promise.race([opening, rejectionOf(stop.signal)]);
     if (options.decode === true) decoder = await openDecoder(options.registry, connection, context);
     if (isWaiting(options, from, context)) context.stderr.write(waitingHint);
-    if (isSavingDecoded(options, context)) context.stderr.write(decodedHint);
+    if (isSavingDecoded(options, context)) advise(context, decodedHint, 'SB_EXPORT_DECODED');
     const output = createRecordOutput(context.stdout, write, stop.signal);
     await copyRecords({ source, decoder }, output, options, context, progress.add);
     stop.signal.throwIfAborted();
@@ -186,10 +193,10 @@ function rejectInterrupted(options: ConsumeOptions, signal: AbortSignal, printed
 async function openDecoder(
   registry: string | undefined,
   connection: ClientConnection,
-  { stderr }: CliContext,
+  context: CliContext,
 ): Promise<RecordDecoder> {
   const { createRecordDecoder } = await import('../client/schemas/decode-records.ts');
-  return createRecordDecoder(registry, connection, (text) => void stderr.write(`streambus: ${text}\n`));
+  return createRecordDecoder(registry, connection, (text, code) => advise(context, text, code));
 }
 
 const waitingHint = 'waiting for new records; --from-beginning shows those that are there, and Ctrl-C ends\n';
@@ -200,7 +207,7 @@ function isWaiting({ group, exitOnEnd }: ConsumeOptions, from: StartPosition, { 
   return isFromNow && stdout.isTTY === true && stderr.isTTY === true;
 }
 
-const decodedHint = 'streambus: --decode drops the schema ids; to import this output, give --schema to produce\n';
+const decodedHint = '--decode drops the schema ids; to import this output, give --schema to produce';
 
 /** Whether a person redirects output that looks like a lossless export. */
 function isSavingDecoded({ decode, json, jsonValues }: ConsumeOptions, { stdout, stderr }: CliContext): boolean {

@@ -14,7 +14,9 @@ import { explain, requireTopics } from '../client/unknown-topic.ts';
 import { countOption, onlyOnce } from '../options/options.ts';
 import { printResult } from '../output/result.ts';
 import { formatTable, toCell } from '../output/table.ts';
+import { advise, type OnWarning } from '../output/warning.ts';
 import { toJsonText } from '../records/json-notation.ts';
+import { checkStrictFilter } from '../records/record-filter.ts';
 
 const listExamples = `
   streambus dead-letters list orders-failed
@@ -114,7 +116,7 @@ async function runList(
         if (++total <= options.limit) letters.push(toJson(letter));
       printResult(context, options, letters, total === 0 ? await describeUnselected(cluster, topic) : toTable(letters));
       if (total > options.limit)
-        context.stderr.write(`streambus: these are ${options.limit} of ${total} dead letters; --limit lists more\n`);
+        advise(context, `these are ${options.limit} of ${total} dead letters; --limit lists more`, 'SB_LIST_LIMITED');
     },
   );
 }
@@ -150,7 +152,8 @@ async function withSelection(
   const { source, group, since, filter, registry, includeReplayed } = options;
   const connection = await requireBroker(await readConnection(options, context), what);
   await requireTopics(createTransport(connection, what), what, topics);
-  const notice = (text: string): void => void context.stderr.write(`streambus: ${text}\n`);
+  checkStrictFilter(filter?.matches, options);
+  const notice: OnWarning = (text, code) => advise(context, text, code);
   using matcher = filter && createLetterMatcher(filter, registry, connection, notice);
   await using cluster = await openClient(connection, { timeoutMs });
   const signal = context.stopSignal();

@@ -9,6 +9,7 @@ import { createTransport } from '../client/transport.ts';
 import { countOption } from '../options/options.ts';
 import { printResult } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
+import { advise } from '../output/warning.ts';
 
 const examples = `
 Examples:
@@ -52,9 +53,9 @@ function defineList(command: Command, context: CliContext): void {
     const table = formatTable(['ID', 'DUE', 'PARTITION', 'KEY', 'VALUE'], rows);
     printResult(context, options, records, rows.length === 0 ? 'there are no delayed records\n' : table);
     if (found.length > limit)
-      context.stderr.write(`streambus: there are more delayed records; --limit lists up to ${maxListed}\n`);
+      advise(context, `there are more delayed records; --limit lists up to ${maxListed}`, 'SB_LIST_LIMITED');
     else if (found.length === maxListed)
-      context.stderr.write(`streambus: only the first ${maxListed} delayed records can be listed\n`);
+      advise(context, `only the first ${maxListed} delayed records can be listed`, 'SB_LIST_LIMITED');
   });
 }
 

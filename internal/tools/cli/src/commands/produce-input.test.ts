@@ -3,11 +3,11 @@ import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { createRecordReader, type RecordOptions, readRecords } from './produce-input.ts';
 
-async function read(name: string, text: string | Buffer, options: RecordOptions = {}) {
+async function read(name: string, text: string | Buffer, options: RecordOptions = {}, isFile = true) {
   const [values, warnings]: [string[], string[]] = [[], []];
   const chunks = Array.from(Buffer.from(text), (byte) => Buffer.of(byte));
   await readRecords(
-    { name, isFile: true, read: () => Readable.from(chunks) },
+    { name, isFile, read: () => Readable.from(chunks) },
     { ...options, encode: undefined },
     {
       onRecord: ({ value }) => void values.push(String(value)),
@@ -222,4 +222,54 @@ it.each([
   ['{"a":{"b":7},"a.b":"own"}', 'own'],
 ])('takes the key a.b from %s', (line, key) => {
   expect(String(createRecordReader({ keyField: 'a.b' }).read(Buffer.from(line))?.key)).toBe(key);
+});
+
+it.each([
+  ['Customer report\n', 'name;city\nAnn;Rome\nBo;Oslo\n'],
+  ['Sales\r\n', 'item,price\r\ntea,2.5'],
+  ['Sales,,\n,,\n', 'item,price,note\ntea,2,"a\nb"\n'],
+  ['Sales, Q1\n', 'item;price\ntea;2,5\n'],
+  ['Sales, Q1\n', 'item,price,count\ntea,2,5\n'],
+  ['"Sales; all"\nExported by Ann\n', '"id"|"city"\n"x"|"Rome"\n'],
+  ['Kunden\n\n', 'Vorname\tStadt\nAnn\tRom\n'],
+  ['Liste aller Kunden\n', 'Vorname;Stadt\nAnn;Rom\n'],
+])('skips the CSV title %j above %j', async (title, table) => {
+  const { values } = await read('a.csv', table, { csv: true });
+  const warnings = [expect.stringContaining(`--skip-lines ${title.split('\n').length - 1}`)];
+  for (const isFile of [true, false])
+    expect(await read('a.csv', title + table, { csv: true }, isFile)).toEqual({ values, warnings });
+  await expect(read('a.csv', title + table, { csv: true, strict: true })).rejects.toThrow('has a title');
+});
+
+it('does not send the footer of a table with a title', () =>
+  expect(read('a.csv', 'Sales\nid,city\n1,Rome\n(1 row)\n', { csv: true })).rejects.toThrow('line 4 has 1 of'));
+
+it('refuses a first line that may be a title or a header, unless an option decides', async () => {
+  const text = 'Kunden\nVorname;Stadt\nAnn;Rom\n';
+  await expect(read('a.csv', text, { csv: true })).rejects.toThrow(/--skip-lines 1 .* --separator ','/);
+  expect((await read('a.csv', text, { csv: true, skipLines: 1 })).values).toEqual(['{"Vorname":"Ann","Stadt":"Rom"}']);
+  expect((await read('a.csv', text, { csv: true, separator: ',' })).values).toHaveLength(2);
+});
+
+it.each([
+  'tags\na|b\nc|d',
+  'Tags of products\na;b\nc;a',
+  'tags\na;b\nc;d;e',
+  'to\na@example.com;b@example.com\nc@example.com;d@example.com',
+  'sizes\n1;2\n3;4',
+  'id, tags\nx, a;b;c\ny, d;e;1',
+  'note\n"a\nid,name\n1,b"\nc',
+])('finds no title in %j', async (text) => expect((await read('a.csv', text, { csv: true })).values).toHaveLength(2));
+
+it.each(['a,b\n1,2\n3', 'a,b\r1,2\r3', 'Sales\nid;b\n1;2\n3', Buffer.from('\ufeffa,b\r\n1,2\r\n3', 'utf16le')])(
+  'refuses a last CSV row that looks cut off, unless --pad-rows allows it (%#)',
+  async (text) => {
+    await expect(read('a.csv', text, { csv: true })).rejects.toThrow('looks cut off');
+    expect((await read('a.csv', text, { csv: true, padRows: true })).values).toHaveLength(2);
+  },
+);
+
+it('sends a last CSV row that is complete, has a line end, or follows other short rows', async () => {
+  for (const text of ['a,b\n1,2\n3,', 'a,b\n1,2\n3\n', 'a,b\n1\n3', 'a,b\n1\n3,4'])
+    expect((await read('a.csv', text, { csv: true })).values).toHaveLength(2);
 });

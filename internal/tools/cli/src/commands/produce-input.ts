@@ -4,11 +4,13 @@ import { CliError } from '../base/errors.ts';
 import type { EncodeRecord } from '../client/schemas/encode-records.ts';
 import { type StrictOption, toWarning } from '../options/strict.ts';
 import { type TextOptions, toNotation } from '../options/text-options.ts';
+import type { OnWarning } from '../output/warning.ts';
 import { type CsvOptions, createCsvReader, type Doubt } from '../records/csv-notation.ts';
+import { type Title, withTitleSearch } from '../records/csv-title.ts';
 import type { Input } from '../records/input.ts';
 import { createJsonJoiner, type LineJoiner, requireJson } from '../records/json-documents.ts';
 import { parseJsonLine } from '../records/json-notation.ts';
-import { readLines, withLineFeeds, withoutEndMark } from '../records/lines.ts';
+import { readLines, WatchedChunks, withLineFeeds, withoutEndMark } from '../records/lines.ts';
 import type { RecordContent } from '../records/record.ts';
 import { withKeyField } from '../records/record-key.ts';
 import { decodeInput } from '../records/text-file.ts';
@@ -28,6 +30,7 @@ export interface RecordOptions extends TextOptions, CsvOptions, StrictOption {
   readonly newTimestamps?: true;
   readonly binary?: true;
   readonly whole?: true;
+  readonly follow?: true;
   readonly csv?: true;
   readonly partition?: number;
   readonly header?: readonly (readonly [string, string])[];
@@ -46,10 +49,9 @@ export interface ReadOptions extends RecordOptions {
 
 interface Reading {
   readonly onRecord: (record: RecordContent & { readonly line: number }) => Promise<void> | void;
-  /** @param kind - of the warnings of one kind, only the first is printed */
-  readonly warn?: (text: string, kind?: string) => void;
-  /** Is called whenever the lines that have arrived are used up. @param isOpen - whether a record needs further ones */
-  readonly onLinesUsed?: (isOpen: boolean) => void;
+  readonly warn?: OnWarning;
+  /** @param isOpen - whether bytes have been read that are not yet part of a record */
+  readonly onProgress?: (isOpen: boolean) => void;
   readonly stop: AbortSignal;
 }
 
@@ -71,23 +73,30 @@ function sourceOf({ name }: Input): string {
 }
 
 async function readByLine(input: Input, options: ReadOptions, reading: Reading): Promise<void> {
-  const { onRecord, onLinesUsed, warn, stop } = reading;
+  const { onRecord, onProgress, warn, stop } = reading;
   const { name } = input;
-  const { skipLines = 0 } = options;
+  let { skipLines = 0 } = options;
+  let hasTitle = false;
   const { read, end, isOpen, skippedRows } = createRecordReader(
     options,
     options.encode,
-    (text) => warn?.(`${place()} ${text}`),
-    options.strict ? undefined : (kind, problem) => warn?.(toWarning(`${place()} ${problem}`), kind),
+    (text, code) => warn?.(`${place()} ${text}`, code),
+    (code, problem) => {
+      // In a table with a title, a short row is likely to be its footer.
+      if (options.strict || (hasTitle && code === 'SB_CSV_SHORT_ROW')) throw new Error(problem);
+      warn?.(toWarning(`${place()} ${problem}`), code);
+    },
   );
   const joiner = joinerFor(name, options);
   const keepsBytes = options.binary === true;
   const source = sourceOf(input);
-  const bytes = keepsBytes ? input.read(stop) : readText(input, source, options, stop);
+  const raw = new WatchedChunks(input.read(stop), () => onProgress?.(true));
+  const bytes = new WatchedChunks(keepsBytes ? raw : readText(raw, input, options));
   const passesText = !keepsBytes && options.csv !== true;
   if (passesText) warnOfTable(name, warn);
   let line = 0;
   let recordLine = 0;
+  let linesRead = 0;
   let hasRecords = false;
   const beginLine = (text: Buffer): void => {
     line += 1;
@@ -102,19 +111,30 @@ async function readByLine(input: Input, options: ReadOptions, reading: Reading):
     return onRecord(placed);
   };
   const place = (): string => `${name === '' ? '' : `${name}, `}line ${line}`;
+  const isUnterminated = (): boolean => line === linesRead && bytes.hasEnded && bytes.isWithinLine;
   const toRecords = (join: () => readonly Buffer[]): readonly RecordContent[] =>
-    atLine(place, () => join().flatMap((each) => read(each) ?? []));
+    atLine(place, () => join().flatMap((each) => read(each, isUnterminated()) ?? []));
   const warnOfLine = (text: Buffer, sent: RecordContent | undefined): void => {
     if (!isText(text))
-      warn?.(`${place()} is not UTF-8 text, and is sent as it is; convert the input with iconv, or add --binary`);
+      warn?.(
+        `${place()} is not UTF-8 text, and is sent as it is; convert the input with iconv, or add --binary`,
+        'SB_INPUT_NOT_UTF8',
+      );
     if (line !== skipLines + 1 || sent === undefined) return;
     if (text.subarray(0, -1).includes('\r'))
-      warn?.(`${place()} has a CR, which does not end a record in an input that also has LF`);
+      warn?.(`${place()} has a CR, which does not end a record in an input that also has LF`, 'SB_MIXED_LINE_ENDS');
     warnOfDocument(text, source, warn);
     if (/\.json$/i.test(name) && text.indexOf('[') === 0 && sent.value?.equals(text))
-      warn?.(`${place()} is an array, and is sent as one record; jq -c '.[]' gives its elements`);
+      warn?.(`${place()} is an array, and is sent as one record; jq -c '.[]' gives its elements`, 'SB_INPUT_FORMAT');
   };
-  for await (const lines of readLines(bytes, { maxLineBytes, keepsCarriageReturn: !passesText })) {
+  const batches = readLines(bytes, { maxLineBytes, keepsCarriageReturn: !passesText });
+  const onTitle = (title: Title): void => {
+    reportTitle(title, source, options, warn);
+    skipLines = title.lines;
+    hasTitle = true;
+  };
+  for await (const lines of options.csv ? withTitleSearch(batches, input.isFile, options, onTitle) : batches) {
+    linesRead = line + lines.length;
     for (const text of lines) {
       beginLine(text);
       if (line <= skipLines) continue;
@@ -122,29 +142,49 @@ async function readByLine(input: Input, options: ReadOptions, reading: Reading):
       if (passesText) warnOfLine(text, records[0]);
       for (const record of records) await emit(record);
     }
+    onProgress?.(bytes.isWithinLine || isOpen() || joiner.isOpen());
     if (stop.aborted) return;
-    onLinesUsed?.(isOpen() || joiner.isOpen());
   }
   for (const record of toRecords(() => joiner.end())) await emit(record);
   atLine(place, end);
   if (skippedRows() > 0)
-    warn?.(`${skippedRows()} empty rows of ${source} are not sent; a row is sent if a cell has text or quotes`);
+    warn?.(
+      `${skippedRows()} empty rows of ${source} are not sent; a row is sent if a cell has text or quotes`,
+      'SB_CSV_EMPTY_ROWS',
+    );
   if (!hasRecords) reportNoRecords(source, line, options, warn);
+}
+
+function reportTitle(
+  { lines, isCertain, otherSeparator }: Title,
+  source: string,
+  options: ReadOptions,
+  warn: Reading['warn'],
+): void {
+  const choice = `--skip-lines ${lines} skips the title, and --separator '${otherSeparator}' reads it as the header`;
+  const problem = `${source} ${isCertain ? 'has' : 'may have'} a title above a header in line ${lines + 1}; ${choice}`;
+  if (!isCertain || options.strict) throw new CliError('CLI_FAILED', problem);
+  warn?.(
+    toWarning(
+      `the title of ${source} is skipped, and line ${lines + 1} is the header; --skip-lines ${lines} confirms that`,
+    ),
+    'SB_CSV_TITLE',
+  );
 }
 
 function reportNoRecords(source: string, lines: number, options: ReadOptions, warn: Reading['warn']): void {
   const { csv, skipLines = 0, mayBeEmpty, strict } = options;
-  if (csv && lines > skipLines) warn?.(`${source} has no rows below a header, so nothing is sent`);
+  if (csv && lines > skipLines) warn?.(`${source} has no rows below a header, so nothing is sent`, 'SB_CSV_NO_ROWS');
   else if (mayBeEmpty !== true) {
     const problem = `${source} is empty${lines > 0 && skipLines > 0 ? ' after --skip-lines' : ''}`;
     if (strict) throw new CliError('CLI_FAILED', problem);
-    warn?.(toWarning(problem), 'empty');
+    warn?.(toWarning(problem), 'SB_EMPTY_INPUT');
   }
 }
 
-function readText(input: Input, source: string, options: RecordOptions, stop: AbortSignal): AsyncIterable<Buffer> {
+function readText(bytes: AsyncIterable<Buffer>, input: Input, options: RecordOptions): AsyncIterable<Buffer> {
   const { csv, fromJson, keyField, schema } = options;
-  const text = decodeInput(input.read(stop), source);
+  const text = decodeInput(bytes, sourceOf(input));
   // In any other input, a final Ctrl-Z may be data.
   const isCsvOrJson = csv || fromJson || keyField || schema || jsonFileName.test(input.name);
   return withLineFeeds(isCsvOrJson ? withoutEndMark(text) : text);
@@ -152,14 +192,17 @@ function readText(input: Input, source: string, options: RecordOptions, stop: Ab
 
 function warnOfTable(name: string, warn: Reading['warn']): void {
   if (/\.[ct]sv$/i.test(name))
-    warn?.(`each line of ${name} is sent as it is, also the header; --csv sends rows as JSON`);
+    warn?.(`each line of ${name} is sent as it is, also the header; --csv sends rows as JSON`, 'SB_INPUT_FORMAT');
 }
 
 /** Such a line is not joined with the next ones, because it may be a malformed record that is sent on purpose. */
 function warnOfDocument(firstLine: Buffer, source: string, warn: Reading['warn']): void {
   const text = firstLine.toString('latin1').trim();
   if (/^\{\s*"/.test(text) && /[[{,]$/.test(text))
-    warn?.(`each line of ${source} is sent as it is; if it is one JSON document, pass it as a .json file`);
+    warn?.(
+      `each line of ${source} is sent as it is; if it is one JSON document, pass it as a .json file`,
+      'SB_INPUT_FORMAT',
+    );
 }
 
 function isText(line: Buffer): boolean {
@@ -219,7 +262,7 @@ function atLine<Result>(place: () => string, read: () => Result): Result {
 /** Reads the lines of one input. */
 interface RecordReader {
   /** @returns undefined for a line that is not a record */
-  readonly read: (line: Buffer) => RecordContent | undefined;
+  readonly read: (line: Buffer, isUnterminated?: boolean) => RecordContent | undefined;
   readonly end: () => void;
   /** Whether the next line continues a record. */
   readonly isOpen: () => boolean;
@@ -230,7 +273,7 @@ interface RecordReader {
 export function createRecordReader(
   options: RecordOptions,
   encode: EncodeRecord = (record) => record,
-  warn?: (text: string) => void,
+  warn?: OnWarning,
   doubt?: Doubt,
 ): RecordReader {
   const { fromJson, csv, key, keyField, partition } = options;
@@ -241,12 +284,16 @@ export function createRecordReader(
   const keyed = keyField === undefined ? text : withKeyField(text, keyField);
   const common = (options.header ?? []).map(([name, value]) => [Buffer.from(name), Buffer.from(value)] as const);
   return {
-    read(line) {
+    read(line, isUnterminated) {
+      if (isUnterminated) csvReader?.expectUnterminated();
       const record = keyed(line);
       if (record === undefined) return undefined;
       requireSendable(record);
       if (keyField !== undefined && record.key?.length === 0)
-        warn?.(`has an empty ${keyField}; all such records share one key, and compaction keeps only the last`);
+        warn?.(
+          `has an empty ${keyField}; all such records share one key, and compaction keeps only the last`,
+          'SB_EMPTY_KEY',
+        );
       if (options.schema !== undefined) requireUtf8('value', record.value);
       if (options.keySchema !== undefined) requireUtf8('key', record.key);
       const headers = [...record.headers, ...common];

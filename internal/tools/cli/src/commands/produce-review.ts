@@ -6,6 +6,7 @@ import { openRegistry } from '../client/schemas/open-registry.ts';
 import { subjectPath } from '../client/schemas/registered-versions.ts';
 import { schemaPath } from '../client/schemas/registry-client.ts';
 import { createTransport } from '../client/transport.ts';
+import type { OnWarning } from '../output/warning.ts';
 import type { RecordContent } from '../records/record.ts';
 import { schemaHeaderOf } from '../records/schema-header.ts';
 
@@ -19,7 +20,7 @@ export interface ImportReviewOptions {
   readonly plainParts: readonly Part[];
   readonly nowMs: number;
   /** Warns, or throws. */
-  readonly onProblem: (problem: string) => void;
+  readonly onProblem: OnWarning;
 }
 
 /** Finds out whether exported records would not arrive as they were: expired at once, or without their schema. */
@@ -67,6 +68,7 @@ export function createImportReview(options: ImportReviewOptions): ImportReview {
         const time = new Date(oldestMs).toISOString();
         onProblem(
           `a record from ${time} is older than ${retention?.text}, so ${topic} may delete it within minutes; raise retention.ms, or add --new-timestamps or --as-is`,
+          'SB_IMPORT_EXPIRED',
         );
       }
       for (const [part, record] of samples.splice(0)) {
@@ -76,6 +78,7 @@ export function createImportReview(options: ImportReviewOptions): ImportReview {
         reported.add(part);
         onProblem(
           `${part}s are sent as plain JSON, although they seem to be decoded from ${schema}; add ${schemaOptions[part]} SUBJECT to encode them, or --as-is`,
+          'SB_IMPORT_DECODED',
         );
       }
     },

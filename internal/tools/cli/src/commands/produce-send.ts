@@ -1,9 +1,10 @@
+import type { WarningCode } from '@streambus/runtime';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import type { OutgoingRecord, RecordSender } from '../client/record-sender.ts';
 import { toWarning } from '../options/strict.ts';
+import { advise, createWarner } from '../output/warning.ts';
 import type { Input } from '../records/input.ts';
-import { toLiveInput } from '../records/live-input.ts';
 import { createProgress } from '../records/progress.ts';
 import { bytesOf, type RecordContent } from '../records/record.ts';
 import { type ReadOptions, readRecords } from './produce-input.ts';
@@ -58,34 +59,31 @@ export async function checkFiles(run: ProduceRun): Promise<CheckedFiles> {
 /** Counts the input that was read, and has not been passed to the sender. */
 interface Unsent {
   records: number;
-  /** Whether the lines so far end inside a record, such as an indented JSON document. */
+  /** Whether the bytes so far end inside a record, such as a line or an indented JSON document. */
   hasOpenRecord: boolean;
 }
 
-/**
- * @returns whether a signal has ended an idle pipe on stdin, all of whose input is sent
- * @throws CliError if a signal has left input unsent
- */
-export async function sendAll(run: ProduceRun, orders: FileOrders, sender: RecordSender): Promise<boolean> {
-  const { options, context, stop } = run;
-  let wasIdle = false;
+/** @throws CliError if a signal has left input unsent */
+export async function sendAll(run: ProduceRun, orders: FileOrders, sender: RecordSender): Promise<void> {
+  const { inputs, options, stop } = run;
   try {
     await run.review?.report();
-    for (const input of run.inputs) {
-      const isPipe = input.name === '' && context.stdin.isTTY !== true && context.isStdinFile?.() !== true;
-      const live = isPipe && !options.whole && !options.strict ? toLiveInput(input, context.clock) : undefined;
+    for (const input of inputs) {
       const unsent = { records: 0, hasOpenRecord: false };
-      await sendInput(live ?? input, orders.get(input), run, sender, unsent).catch((thrown) => {
+      await sendInput(input, orders.get(input), run, sender, unsent).catch((thrown) => {
         // A signal ends the reading with an error, and what was read is still sent. The sender repeats its own errors.
         if (!stop.aborted) throw thrown;
       });
-      wasIdle = live?.wasIdle() === true && unsent.records === 0 && !unsent.hasOpenRecord;
-      if (!wasIdle) rejectInterruption(input, run);
+      const isEndless = options.follow === true && input === inputs.at(-1) && isPipe(input, run.context);
+      if (!isEndless || unsent.records > 0 || unsent.hasOpenRecord) rejectInterruption(input, run);
     }
   } finally {
     await sender.finish();
   }
-  return wasIdle;
+}
+
+export function isPipe({ name, isFile }: Input, context: CliContext): boolean {
+  return name === '' ? context.stdin.isTTY !== true && context.isStdinFile?.() !== true : !isFile;
 }
 
 function sendInput(
@@ -104,7 +102,7 @@ function sendInput(
         unsent.records++;
         return onRecord(record);
       },
-      onLinesUsed(isOpen) {
+      onProgress(isOpen) {
         unsent.hasOpenRecord = isOpen;
       },
       warn,
@@ -116,7 +114,10 @@ function sendInput(
   };
   if (review === undefined) return read(send);
   const onReversed = (): void =>
-    warn(`${source} is newest first, so it is sent from its last line to its first; --as-is keeps its order`, 'order');
+    warn(
+      `${source} is newest first, so it is sent from its last line to its first; --as-is keeps its order`,
+      'SB_IMPORT_REVERSED',
+    );
   if (order === undefined) {
     const reviewAndSend = async (record: OutgoingRecord): Promise<void> => {
       if (review.add(record)) await review.report();
@@ -133,26 +134,21 @@ function sendInput(
 
 function reportDisorder({ name }: Input, run: ProduceRun): void {
   const problem = `offsets of a partition go backwards in ${name || 'stdin'}, so older records follow newer ones`;
-  reportProblem(run, `${problem}; sort the lines by offset, or add --as-is`);
+  reportProblem(run, `${problem}; sort the lines by offset, or add --as-is`, 'SB_IMPORT_UNORDERED');
 }
 
 /** Warns. @throws CliError with `--strict` */
-export function reportProblem({ options, context }: Pick<ProduceRun, 'options' | 'context'>, problem: string): void {
+export function reportProblem(
+  { options, context }: Pick<ProduceRun, 'options' | 'context'>,
+  problem: string,
+  code: WarningCode,
+): void {
   if (options.strict) throw new CliError('CLI_FAILED', problem);
-  context.stderr.write(`streambus: ${toWarning(problem)}\n`);
+  advise(context, toWarning(problem), code);
 }
 
 /** A signal is an ordinary end of typing. It leaves any other input incomplete. */
 function rejectInterruption({ name }: Input, { context, stop }: ProduceRun): void {
   if (!stop.aborted || (name === '' && context.stdin.isTTY === true)) return;
   throw new CliError('CLI_FAILED', `interrupted by ${stop.reason} while reading ${name || 'stdin'}`);
-}
-
-/** Prints only the first warning of each kind. */
-export function createWarner({ stderr }: CliContext): (text: string, kind?: string) => void {
-  const printed = new Set<string | undefined>();
-  return (text, kind) => {
-    if (!printed.has(kind)) stderr.write(`streambus: ${text}\n`);
-    printed.add(kind);
-  };
 }

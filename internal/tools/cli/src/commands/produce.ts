@@ -1,4 +1,4 @@
-import { isWindows, toError } from '@streambus/runtime';
+import { isWindows, toError, wantsUpgradeNotices } from '@streambus/runtime';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
@@ -13,11 +13,12 @@ import { addAliases } from '../options/kafka-options.ts';
 import { countOption, pairsOption } from '../options/options.ts';
 import { addReaderOptions } from '../options/text-options.ts';
 import { addTopicArgument, type TopicOption, theTopic } from '../options/topic-argument.ts';
+import { createWarner } from '../output/warning.ts';
 import { type Input, openInput } from '../records/input.ts';
 import { createProgress, formatProgress, type Progress } from '../records/progress.ts';
 import { createRecordReader, type ReadOptions, type RecordOptions } from './produce-input.ts';
 import type { ImportReview } from './produce-review.ts';
-import { checkFiles, createWarner, reportProblem, sendAll } from './produce-send.ts';
+import { checkFiles, isPipe, reportProblem, sendAll } from './produce-send.ts';
 
 const examples = `
 Each line of stdin, or of the files, is the value of one record. Input may be
@@ -28,9 +29,8 @@ array. Files are parsed completely before the first record is sent.
 Records without a key are spread over the partitions. A key is placed by its
 Murmur2 hash, as in Java. librdkafka (kcat, Python, .NET) uses CRC32 by default:
 for its keys, and their tombstones, name the --partition.
-A signal ends the command with exit code 1, and the number of records sent. The
-code is 0 on a terminal, and if a pipe on stdin was idle and all its input is
-sent, as with tail -f. With --strict, a signal is a failure for every pipe.
+A signal before the end of the input gives exit code 1, and the number of
+records sent. On a terminal, and with --follow, a signal is the normal end.
 
 Examples:
   echo '{"id":1}' | streambus produce orders
@@ -39,6 +39,7 @@ Examples:
   streambus produce customers customers.csv --csv --key-field id
   streambus produce photos cat.png --whole --key cat
   zcat log.gz | streambus produce logs --compression zstd --acks 1
+  tail -f app.log | streambus produce logs --follow
 
   # delete key 42 from a compacted topic
   echo '42:-' | streambus produce orders --key-separator : --null -
@@ -77,6 +78,7 @@ export function define(command: Command, context: CliContext): void {
       '--key-field <NAME>',
       'take the key from this column, or field of the JSON in each line, such as customer.id',
     )
+    .addOption(new Option('--follow', 'the input is an endless pipe, so a signal is its normal end').conflicts('whole'))
     .option('--csv', 'the first line has the names of columns, and each further row becomes a JSON object')
     .option(
       '--separator <CHARACTER>',
@@ -84,11 +86,14 @@ export function define(command: Command, context: CliContext): void {
       separatorOption,
     )
     .option('--skip-lines <N>', 'skip this many lines at the start of each input, such as a title', countOption(0))
-    .option('--pad-rows', 'accept short rows of --csv without a warning; their missing cells count as empty')
+    .option(
+      '--pad-rows',
+      'accept short rows of --csv, even a last one that looks cut off; their missing cells count as empty',
+    )
     .addOption(
       new Option(
         '--empty-cells <AS>',
-        'what an empty cell without quotes becomes if --schema allows both (default: null, with a warning)',
+        'what an empty cell without quotes becomes if --schema allows both (default: null)',
       ).choices(['null', 'string']),
     )
     .addOption(
@@ -158,9 +163,15 @@ async function produce(
   // Wrong options are reported before a broker is asked.
   createRecordReader(options);
   const inputs = await openInputs(files, context);
+  const endsWithPipe = inputs.slice(-1).some((input) => isPipe(input, context));
+  if (options.follow && !endsWithPipe && !isTyped(files, context))
+    throw new CliError(
+      'CLI_USAGE',
+      '--follow needs a pipe as the last input; for a growing file, pipe it from tail -f',
+    );
   const what = `cannot produce to ${topic}`;
   const connection = await requireBroker(await readConnection(options, context), what);
-  const encode = await openEncoder(options, connection, what, createWarner(context));
+  const encode = await openEncoder(options, connection, what, context);
   const stop = context.stopSignal();
   const { compression, partition } = options;
   const cluster = await openCluster(connection, { compression, timeoutMs });
@@ -183,10 +194,7 @@ async function produce(
     if (lastPartition !== undefined && lastPartition >= countPartitions())
       throw new RangeError(`partition ${lastPartition} does not exist; allowed: 0 to ${countPartitions() - 1}`);
     if (isTyped(files, context) && !options.whole && context.stderr.isTTY === true) context.stderr.write(typingHint);
-    const wasIdle = await sendAll(run, orders, sender);
-    progress.end();
-    if (wasIdle)
-      reportProblem(run, `interrupted by ${stop.reason} while stdin was idle; records sent: ${progress.total.records}`);
+    await sendAll(run, orders, sender);
   } catch (thrown) {
     progress.end();
     const cause = thrown instanceof UndeliveredError ? thrown.cause : thrown;
@@ -197,7 +205,9 @@ async function produce(
       [topic],
       [{ operation: 'write', type: 'topic', name: topic }],
     );
-    throw new CliError('CLI_FAILED', `${message}${whatWasSent(thrown, progress, stop)}`, { cause: thrown });
+    const mayBeEndless = stop.aborted && endsWithPipe && !options.follow && !options.whole;
+    const advice = mayBeEndless ? '; if the input is endless, add --follow' : '';
+    throw new CliError('CLI_FAILED', `${message}${whatWasSent(thrown, progress, stop)}${advice}`, { cause: thrown });
   } finally {
     progress.end();
     await producer.close();
@@ -234,7 +244,7 @@ async function openReview(
     registry,
     plainParts: (['key', 'value'] as const).filter((part) => (part === 'key' ? keySchema : schema) === undefined),
     nowMs: context.clock.wallTimeMs(),
-    onProblem: (problem) => reportProblem({ options, context }, problem),
+    onProblem: (problem, code) => reportProblem({ options, context }, problem, code),
   });
 }
 
@@ -242,11 +252,13 @@ async function openEncoder(
   options: EncodingOptions,
   connection: ClientConnection,
   what: string,
-  warn: (text: string, kind?: string) => void,
+  context: CliContext,
 ): Promise<EncodeRecord | undefined> {
   if (options.schema === undefined && options.keySchema === undefined) return undefined;
   const { readEncoder } = await import('../client/schemas/encode-records.ts');
-  return readEncoder(options, connection, what, warn);
+  // The encoder looks for empty cells to give notice of only if no choice is made.
+  const defaults = wantsUpgradeNotices(context.environment) ? {} : ({ emptyCells: 'null' } as const);
+  return readEncoder({ ...defaults, ...options }, connection, what, createWarner(context));
 }
 
 /** Reports what was sent, so that the user can resend the rest without duplicates. */

@@ -13,6 +13,7 @@ import { addAliases } from '../options/kafka-options.ts';
 import { confirm } from '../output/confirm.ts';
 import { printResult, type ResultOptions } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
+import { advise } from '../output/warning.ts';
 import { readFileOption } from '../records/input.ts';
 
 const form = '{"partitions": [{"topic": "orders", "partition": 0, "offset": 4200}], "version": 1}';
@@ -78,7 +79,7 @@ async function run(names: readonly string[], options: DeleteOptions, context: Cl
   }
   const transport = createTransport(await readConnection(options, context), 'cannot delete records');
   const plan = await planDeletion(transport, [...names, ...listed], target, (text) =>
-    context.stderr.write(`streambus: ${text}\n`),
+    advise(context, text, 'SB_PARTIAL_RESULT'),
   );
   await notePendingRecords(transport, plan, context);
   const changes = plan.filter(({ startOffset, beforeOffset }) => startOffset < beforeOffset);
@@ -109,16 +110,22 @@ async function notePendingRecords(
   for (const [topic, settings] of values) {
     const [delays, queue, mirror] = keys.map((key) => settings.find(({ name }) => name === key)?.value);
     if (mirror)
-      context.stderr.write(
-        `streambus: ${topic} is a copy of the mirror ${mirror}, which does not copy deleted records again\n`,
+      advise(
+        context,
+        `${topic} is a copy of the mirror ${mirror}, which does not copy deleted records again`,
+        'SB_DELETION_SCOPE',
       );
     if (queue === 'true')
-      context.stderr.write(
-        `streambus: ${topic} is a job queue; its unfinished and failed jobs at these offsets are deleted too\n`,
+      advise(
+        context,
+        `${topic} is a job queue; its unfinished and failed jobs at these offsets are deleted too`,
+        'SB_DELETION_SCOPE',
       );
     else if (delays === 'true')
-      context.stderr.write(
-        `streambus: pending delayed records of ${topic} are counted, but not deleted; see "streambus delayed list ${topic}"\n`,
+      advise(
+        context,
+        `pending delayed records of ${topic} are counted, but not deleted; see "streambus delayed list ${topic}"`,
+        'SB_DELETION_SCOPE',
       );
   }
 }

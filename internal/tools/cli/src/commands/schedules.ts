@@ -1,5 +1,6 @@
 import { manageSchedules, resumeSendingMissed, type ScheduleAction, scheduleActions } from '@streambus/broker-api';
 import type { RequestInputOf, ResponseOf } from '@streambus/kafka';
+import { wantsUpgradeNotices } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
@@ -9,6 +10,7 @@ import { createTransport } from '../client/transport.ts';
 import { countOption } from '../options/options.ts';
 import { printResult } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
+import { printWarning } from '../output/warning.ts';
 
 const examples = `
 A schedule sends a record at each time of a cron expression: minute, hour, day
@@ -110,7 +112,7 @@ function defineResume(command: Command, context: CliContext): void {
     .description('continue a paused schedule with its next run')
     .argument('<NAME>', 'name of the schedule')
     .option('--send-missed', 'send the runs of the pause, unless the schedule was created with --skip-missed')
-    .option('--skip-missed', 'drop the runs of the pause without a warning');
+    .option('--skip-missed', 'drop the runs of the pause (default)');
   addCommonOptions(command);
   command.action(async (name: string, options: ResumeOptions) => {
     if (options.sendMissed && options.skipMissed)
@@ -118,9 +120,11 @@ function defineResume(command: Command, context: CliContext): void {
     const action = options.sendMissed ? resumeSendingMissed : scheduleActions.indexOf('resume');
     const transport = createTransport(await readConnection(options, context), `cannot resume the schedule ${name}`);
     const { schedules, errorMessage } = await transport.call('any', manageSchedules, { action, name }, { version: 0 });
-    if (errorMessage && !options.skipMissed)
-      context.stderr.write(
-        `warning: ${errorMessage}; --send-missed sends such runs, and --skip-missed drops them without this warning\n`,
+    if (errorMessage && !options.skipMissed && wantsUpgradeNotices(context.environment))
+      printWarning(
+        context,
+        `warning: ${errorMessage}; --send-missed sends such runs, and --skip-missed drops them without this warning`,
+        'SB_SEND_MISSED',
       );
     printResult(context, options, schedules.map(toJson)[0], `resumed schedule ${name}\n`);
   });

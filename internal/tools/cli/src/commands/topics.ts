@@ -19,6 +19,7 @@ import { addTopicArgument, type TopicOption, theTopics } from '../options/topic-
 import { type ConfirmOption, confirmOnTerminal } from '../output/confirm.ts';
 import { printResult } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
+import { advise } from '../output/warning.ts';
 import { defineAlter } from './topics/alter.ts';
 import { addConfigOption, type ConfigOption, settingsError, warnOfIdleValidation } from './topics/config-option.ts';
 
@@ -116,12 +117,14 @@ function defineDescribe(command: Command, context: CliContext): void {
     const descriptions = described.map(({ description }) => description);
     printResult(context, options, descriptions, descriptions.map(formatDescription).join(''));
     for (const { message } of described.flatMap(({ refusals }) => refusals))
-      context.stderr.write(`streambus: ${message}\n`);
+      advise(context, message, 'SB_PARTIAL_RESULT');
     const silent = new Set(described.flatMap(({ silentLeaders }) => silentLeaders));
     if (silent.size === 0) return;
     const brokers = [...silent].sort((one, other) => one - other).join(', ');
-    context.stderr.write(
-      `streambus: no response from broker ${brokers}, which leads partitions without offsets here; "streambus cluster status" shows which brokers run\n`,
+    advise(
+      context,
+      `no response from broker ${brokers}, which leads partitions without offsets here; "streambus cluster status" shows which brokers run`,
+      'SB_PARTIAL_RESULT',
     );
   });
 }

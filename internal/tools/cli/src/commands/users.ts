@@ -20,6 +20,7 @@ import { type StrictOption, warnOrRefuse } from '../options/strict.ts';
 import { type ConfirmOption, confirmOnTerminal } from '../output/confirm.ts';
 import { printResult } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
+import { advise, warn } from '../output/warning.ts';
 import { promptForPassword, readPasswordFile } from '../security/passwords.ts';
 
 const examples = `
@@ -92,7 +93,7 @@ function defineAdd(command: Command, context: CliContext): void {
     const note = isNew
       ? await noteOnNewUser(transport, user)
       : other && `${other.mechanism} may still accept the old password; to replace both, leave out --mechanism`;
-    if (note !== undefined) context.stderr.write(`streambus: ${note}\n`);
+    if (note !== undefined) advise(context, note, 'SB_USER_MECHANISM');
   });
 }
 
@@ -119,7 +120,7 @@ function defineRemove(command: Command, context: CliContext): void {
     const users = await (options.ifExists === true ? listUsers(transport, names) : requireUsers(transport, names));
     const present = users.map(({ user }) => user);
     const lockout = await noteOnRemoval(transport, present);
-    if (lockout !== undefined) warnOrRefuse(context, options, lockout);
+    if (lockout !== undefined) warnOrRefuse(context, options, lockout, 'SB_LAST_SUPER_USER');
     await confirmOnTerminal(context, options, present, (what) => `Remove ${what}?`);
     const ownLast = users.toSorted(
       (one, other) => Number(isOwn(connection, one.user)) - Number(isOwn(connection, other.user)),
@@ -161,8 +162,10 @@ async function readNewPassword(user: string, options: AddOptions, context: CliCo
   const fromFile = async (option: string, path: string): Promise<string> => {
     const { password, untrimmedPassword } = await readPasswordFile(context, option, path, options);
     if (untrimmedPassword !== undefined)
-      context.stderr.write(
-        `streambus: warning: ${option} ${path} ends in blank lines, which are not part of the password\n`,
+      warn(
+        context,
+        `${option} ${path} ends in blank lines, which are not part of the password`,
+        'SB_PASSWORD_WHITESPACE',
       );
     return password;
   };

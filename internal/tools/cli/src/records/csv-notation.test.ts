@@ -123,15 +123,15 @@ function readWithDoubts(text: string): { readonly rows: readonly unknown[]; read
 }
 
 it.each([
-  ['id,name,city\n1,Ann', [{ id: '1', name: 'Ann', city: '' }], 'short row'],
-  [',id,name\n,id', [{ id: 'id', name: '' }], 'short row'],
-  ['red,green,blue\nred', [{ red: 'red', green: '', blue: '' }], 'short row'],
-  ['name;price, EUR;count\ntea;2,5;3', [{ name: 'tea', 'price, EUR': '2,5', count: '3' }], 'header'],
-  ['a;b,c\n1,2', [{ 'a;b': '1', c: '2' }], 'header'],
-  ['a, b\t"c\nd"\te\n1\t2\t3', [{ 'a, b': '1', 'c\nd': '2', e: '3' }], 'header'],
-  ['tags\na|b\nc|d', [{ tags: 'a|b' }, { tags: 'c|d' }], 'column'],
-  ['sizes\n1;2\n3;4', [{ sizes: '1;2' }, { sizes: '3;4' }], 'column'],
-  ['id,note\n1,a\rb', [{ id: '1', note: 'a\rb' }], 'line end'],
+  ['id,name,city\n1,Ann', [{ id: '1', name: 'Ann', city: '' }], 'SB_CSV_SHORT_ROW'],
+  [',id,name\n,id', [{ id: 'id', name: '' }], 'SB_CSV_SHORT_ROW'],
+  ['red,green,blue\nred', [{ red: 'red', green: '', blue: '' }], 'SB_CSV_SHORT_ROW'],
+  ['name;price, EUR;count\ntea;2,5;3', [{ name: 'tea', 'price, EUR': '2,5', count: '3' }], 'SB_CSV_SEPARATOR'],
+  ['a;b,c\n1,2', [{ 'a;b': '1', c: '2' }], 'SB_CSV_SEPARATOR'],
+  ['a, b\t"c\nd"\te\n1\t2\t3', [{ 'a, b': '1', 'c\nd': '2', e: '3' }], 'SB_CSV_SEPARATOR'],
+  ['tags\na|b\nc|d', [{ tags: 'a|b' }, { tags: 'c|d' }], 'SB_CSV_ONE_COLUMN'],
+  ['sizes\n1;2\n3;4', [{ sizes: '1;2' }, { sizes: '3;4' }], 'SB_CSV_ONE_COLUMN'],
+  ['id,note\n1,a\rb', [{ id: '1', note: 'a\rb' }], 'SB_MIXED_LINE_ENDS'],
 ])('reads %j with a doubt', (text, expected, kind) => {
   expect(readWithDoubts(text)).toEqual({ rows: expected, kinds: [kind] });
 });

@@ -1,3 +1,4 @@
+import type { WarningCode } from '@streambus/runtime';
 import {
   beginsOtherTable,
   commonestSeparator,
@@ -12,7 +13,10 @@ import type { RecordContent } from './record.ts';
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** Export-Csv of Windows PowerShell writes the type of its objects above the header. */
-const typeLine = /^#TYPE [\w.`]+(?:[#+][^,;\t|]*)?$/;
+export const typeLine = /^#TYPE [\w.`]+(?:[#+][^,;\t|]*)?$/;
+
+/** Spreadsheet programs use such a line to declare the separator. */
+export const separatorLine = /^("?)sep=(.)\1$/;
 
 /** How far below the header a table is looked for, in case the header is a title. */
 const maxLeadingRows = 10;
@@ -38,12 +42,8 @@ export interface CsvRow {
   readonly blankColumns: readonly string[];
 }
 
-/**
- * Is told of a line that can be read, but may be misread, in the words of the errors. It throws to refuse the line.
- *
- * @param kind - the same for all lines with this problem
- */
-export type Doubt = (kind: string, problem: string) => void;
+/** Is told of a line that can be read, but may be misread, in the words of the errors. It throws to refuse the line. */
+export type Doubt = (code: WarningCode, problem: string) => void;
 
 const refuse: Doubt = (_, problem) => {
   throw new Error(problem);
@@ -66,6 +66,8 @@ interface Header {
 export interface CsvReader {
   /** @returns undefined for the header, a blank line, or a row that continues on the next line. @throws Error as line readers do */
   readonly read: (line: Buffer) => RecordContent | undefined;
+  /** Announces that the input ends in the next line, without a line end. */
+  readonly expectUnterminated: () => void;
   /** @throws Error if the last row is not complete */
   readonly end: () => void;
   /** Whether the next line continues a row. */
@@ -81,20 +83,21 @@ export function createCsvReader(options: CsvOptions = {}, doubt: Doubt = refuse)
   const pending: string[] = [];
   let pendingBytes = 0;
   let skippedRows = 0;
+  let isUnterminated = false;
+  let expectsShortRows = options.padRows === true;
   let named = options.separator;
   let header: Header | undefined;
   let cells: readonly Cell[] = [];
   const leadingRows: string[] = [];
   /** @returns false if the header continues on the next line */
   const readHead = (text: string): boolean => {
-    // Spreadsheet programs use a `sep=` line to declare the separator.
-    const declared = /^("?)sep=(.)\1$/.exec(text)?.[2];
+    const declared = separatorLine.exec(text)?.[2];
     named ??= declared;
     if (declared !== undefined || typeLine.test(text)) return true;
     if (named === undefined && endsWithinQuotes(text)) return false;
     if (withoutQuotedCells(text).includes('\r') && !endsWithinQuotes(text)) throw new Error(mixedLineEnds);
     if (named === undefined && separatorsIn(text).length > 1)
-      doubt('header', `is the header, and ${describeSeparators(text)}`);
+      doubt('SB_CSV_SEPARATOR', `is the header, and ${describeSeparators(text)}`);
     const separator = named ?? commonestSeparator(text);
     const names = splitRow(text, separator, false);
     if (names?.some(isFilled)) header = toHeader(text, separator, names);
@@ -104,6 +107,15 @@ export function createCsvReader(options: CsvOptions = {}, doubt: Doubt = refuse)
     if (named !== undefined || leadingRows.length === maxLeadingRows) return;
     leadingRows.push(text);
     checkSeparator(known, leadingRows, options);
+  };
+  // Some programs omit empty cells at the end of every row, so a short row alone does not show a truncation.
+  const checkTruncation = ({ names }: Header): void => {
+    if (cells.length >= names.length) return;
+    if (isUnterminated && !expectsShortRows)
+      throw new Error(
+        `has ${cells.length} of the header's ${names.length} cells and no line end, so the input looks cut off; if it is complete, add --pad-rows`,
+      );
+    expectsShortRows = true;
   };
   const openQuote = (problem: string): Error => {
     const row = JSON.stringify(pending[0]?.slice(0, 40));
@@ -135,9 +147,13 @@ export function createCsvReader(options: CsvOptions = {}, doubt: Doubt = refuse)
       }
       cells = found;
       checkLeadingRow(header, text);
+      checkTruncation(header);
       checkRow(header, cells, options, doubt);
       const entries = header.names.flatMap((name, index) => (name === '' ? [] : [[name, cells[index] ?? '']]));
       return { key: null, headers: [], value: Buffer.from(JSON.stringify(Object.fromEntries(entries))) };
+    },
+    expectUnterminated() {
+      isUnterminated = true;
     },
     skippedRows: () => skippedRows,
     isOpen: () => pending.length > 0,
@@ -196,7 +212,7 @@ function readRow(header: Header, text: string, doubt: Doubt): readonly Cell[] | 
   const [found] = separator === undefined ? separatorsIn(text) : [];
   if (found !== undefined)
     doubt(
-      'column',
+      'SB_CSV_ONE_COLUMN',
       `has ${JSON.stringify(found)}, but the header has one column; ${skipTitle}, or name another separator with --separator`,
     );
   if (text.includes('\r')) checkCarriageReturns(header, text, doubt);
@@ -209,7 +225,7 @@ function checkCarriageReturns({ text: headerText, separator = ',' }: Header, tex
   if (rows.length === 1 || endsWithinQuotes(text)) return;
   if (rows.every((row) => countColumns(row, separator) === countColumns(headerText, separator)))
     throw new Error(mixedLineEnds);
-  doubt('line end', mixedLineEnds);
+  doubt('SB_MIXED_LINE_ENDS', mixedLineEnds);
 }
 
 /** Refuses a guessed separator that the first rows contradict. */
@@ -259,7 +275,7 @@ function splitRow(text: string, separator: string | undefined, isPadded: boolean
 function checkRow({ names }: Header, cells: readonly Cell[], { padRows }: CsvOptions, doubt: Doubt): void {
   if (cells.length < names.length && padRows !== true) {
     doubt(
-      'short row',
+      'SB_CSV_SHORT_ROW',
       `has ${cells.length} of the header's ${names.length} cells; complete or remove the row, ${skipTitle}, or accept it with --pad-rows`,
     );
     if (isShorterHeader(names, cells)) throw new Error(`repeats the header; ${asFiles}`);

@@ -18,6 +18,13 @@ export function countColumns(text: string, separator: string): number {
   return withoutQuotedCells(text).split(separator).length;
 }
 
+/** The trimmed cells up to the last one with text, without their quotes and quoted separators. It accepts any line. */
+export function roughCells(text: string, separator: string): readonly string[] {
+  const unquoted = text.replace(quotedCell, (cell) => cell.replaceAll('"', '').replaceAll(separator, ' '));
+  const cells = unquoted.split(separator).map((cell) => cell.trim());
+  return cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
+}
+
 /** Those of comma, semicolon, tab and bar that a line has outside of quotes, in this order. */
 export function separatorsIn(text: string): readonly string[] {
   const unquoted = withoutQuotedCells(text);

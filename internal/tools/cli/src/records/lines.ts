@@ -48,6 +48,29 @@ export async function* readLines(
   if (parts.length > 0) yield [toLine(Buffer.alloc(0))];
 }
 
+/** Passes chunks on, and tells where those so far end. */
+export class WatchedChunks implements AsyncIterable<Buffer> {
+  isWithinLine = false;
+  hasEnded = false;
+  readonly #chunks: AsyncIterable<Buffer>;
+  readonly #onChunk: (() => void) | undefined;
+
+  constructor(chunks: AsyncIterable<Buffer>, onChunk?: () => void) {
+    this.#chunks = chunks;
+    this.#onChunk = onChunk;
+  }
+
+  async *[Symbol.asyncIterator](): AsyncGenerator<Buffer> {
+    for await (const chunk of this.#chunks) {
+      if (chunk.length === 0) continue;
+      this.isWithinLine = chunk.at(-1) !== newline;
+      this.#onChunk?.();
+      yield chunk;
+    }
+    this.hasEnded = true;
+  }
+}
+
 /** A text with a CR but no LF in this many bytes has the line ends of old Macs, which spreadsheets still write. */
 const lineEndProbeBytes = 64 * 1024;
 

@@ -1,5 +1,7 @@
 import { adviseOnFilter, compileFilter, type Filterable, FilterError } from '@streambus/filter';
 import { InvalidArgumentError } from 'commander';
+import { CliError } from '../base/errors.ts';
+import type { StrictOption } from '../options/strict.ts';
 import { bytesOf, type ConsumedRecord } from './record.ts';
 
 /** Decides whether a record is printed. */
@@ -7,6 +9,7 @@ export interface RecordFilter {
   (record: ConsumedRecord): boolean;
   /** Why it may match more than its author expects. */
   readonly advice?: string | undefined;
+  readonly expression?: string;
 }
 
 /** Reads `--filter`: an expression of the console. Times without a zone are local, as those of `--since` are. */
@@ -16,10 +19,19 @@ export function filterOption(expression: string): RecordFilter {
     const filter = compileFilter(expression, { timeZone });
     if (filter === undefined) return () => true;
     const matches = (record: ConsumedRecord): boolean => filter(toFilterable(record));
-    return Object.assign(matches, { advice: adviseOnFilter(expression) });
+    return Object.assign(matches, { expression, advice: adviseOnFilter(expression) });
   } catch (thrown) {
     if (thrown instanceof FilterError) throw new InvalidArgumentError(`${thrown.message}.`);
     throw thrown;
+  }
+}
+
+/** `--strict` may follow `--filter`, so it is applied after all options are read. @throws CliError CLI_USAGE */
+export function checkStrictFilter(filter: RecordFilter | undefined, { strict }: StrictOption): void {
+  try {
+    if (strict) compileFilter(filter?.expression ?? '', { strict });
+  } catch (thrown) {
+    throw thrown instanceof FilterError ? new CliError('CLI_USAGE', thrown.message) : thrown;
   }
 }
 

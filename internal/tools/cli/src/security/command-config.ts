@@ -57,6 +57,14 @@ const mechanisms = Object.keys(modules) as readonly SaslMechanism[];
 /** The connection settings of a properties file. */
 export interface CommandConfig extends ClientSecurity {
   readonly bootstrap: string | undefined;
+  readonly ignoredAddress?: IgnoredAddress | undefined;
+}
+
+/** A sign that the user has tried to name a cluster. */
+export interface IgnoredAddress {
+  readonly problem: string;
+  /** Undefined if it is unknown. */
+  readonly address?: string | undefined;
 }
 
 /**
@@ -76,12 +84,14 @@ export async function readCommandConfig(
     throw new CliError('CLI_USAGE', `${option} ${path} ${toError(thrown).message}`);
   });
   const properties = parseProperties(text);
-  if (text.trim() === '') warnOrRefuse(context, strictness, `${option} ${path} is empty`);
+  if (text.trim() === '') warnOrRefuse(context, strictness, `${option} ${path} is empty`, 'SB_EMPTY_INPUT');
   for (const { problem, isSecurity } of findProblems([...properties.keys()])) {
     if (isSecurity) throw fail(problem);
-    warnOrRefuse(context, strictness, `${option} ${path}: ${problem}`);
+    warnOrRefuse(context, strictness, `${option} ${path}: ${problem}`, 'SB_CLIENT_PROPERTY_IGNORED');
   }
   const get: GetProperty = (key) => (properties.get(key) ?? properties.get(aliases[key] ?? key))?.trim() || undefined;
+  const [protocolKey] = get('security.protocol') === undefined ? ([...properties].find(meansSecureProtocol) ?? []) : [];
+  if (protocolKey !== undefined) throw fail(`there is no property ${protocolKey}; did you mean security.protocol?`);
   const given = get('security.protocol') ?? 'PLAINTEXT';
   const protocol = protocols.find((each) => each === given.toUpperCase());
   if (protocol === undefined) throw fail(`security.protocol is ${given}; allowed: ${protocols.join(', ')}`);
@@ -89,12 +99,49 @@ export async function readCommandConfig(
     return {
       // Java's clients ignore a protocol before an address.
       bootstrap: get('bootstrap.servers')?.replaceAll(/\w+:\/\//g, ''),
+      ignoredAddress: findIgnoredAddress(`${option} ${path}`, properties, text === '' && pipePath.test(path)),
       ...(protocol.startsWith('SASL') ? await readCredentials(context, get) : {}),
       tls: protocol.endsWith('SSL') ? await readTls(context, get, properties) : undefined,
     };
   } catch (thrown) {
     throw fail(toError(thrown).message);
   }
+}
+
+const pipePath = /^(?:-|\/dev\/stdin|\/(?:dev|proc\/self)\/fd\/\d+)$/;
+
+/** The words of a key in any notation, without the prefix of a container or a framework. */
+function wordsOf(key: string): readonly string[] {
+  return key
+    .toLowerCase()
+    .replace(/^\W*(?:(?:spring|kafka|cfg|streambus)[._-])*/, '')
+    .split(/[._-]/);
+}
+
+/** The value shows what is meant, however the key is spelled. Longer keys, such as `producer.security.protocol`, are for other clients. */
+function meansSecureProtocol([key, value]: readonly [string, string]): boolean {
+  const isProtocol = /^["']?(?:SSL|SASL_SSL|SASL_PLAINTEXT)["']?$/i.test(value.trim());
+  return isProtocol && /sec|prot/i.test(key) && wordsOf(key).length <= 2 && !harmless.includes(key);
+}
+
+/** @param isEmptyPipe - which is what a failed `<(command)` gives */
+function findIgnoredAddress(
+  source: string,
+  properties: ReadonlyMap<string, string>,
+  isEmptyPipe: boolean,
+): IgnoredAddress | undefined {
+  if (isEmptyPipe) return { problem: `${source} is empty` };
+  const keys = ['bootstrap.servers', 'metadata.broker.list'];
+  const meansAddress = ([key, value]: readonly [string, string]): boolean => {
+    const words = wordsOf(key);
+    const isSimilar =
+      words.length <= 2 && /^bo+t|^(?:broker|server)|servers$/.test(words.join('.')) && /:\d/.test(value);
+    return (
+      !keys.includes(key) && (isSimilar || keys.includes(words.join('.')) || findMisspelled(key, keys) !== undefined)
+    );
+  };
+  const [key, address] = [...properties].find(meansAddress) ?? [];
+  return key === undefined ? undefined : { problem: `${source} has ${key} instead of bootstrap.servers`, address };
 }
 
 interface Problem {

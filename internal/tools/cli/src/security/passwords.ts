@@ -4,6 +4,7 @@ import { toError } from '@streambus/runtime';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import { type StrictOption, warnOrRefuse } from '../options/strict.ts';
+import { warn } from '../output/warning.ts';
 import { type InputContext, readBytes } from '../records/input.ts';
 import { decodeText } from '../records/text-file.ts';
 
@@ -31,10 +32,15 @@ export async function readPasswordFile(
   const password = text.replace(/[\r\n]\s*$/, '');
   if (password.trim() === '') throw new CliError('CLI_USAGE', `${source} is empty`);
   if (/[\r\n]/.test(password))
-    warnOrRefuse(context, strictness, `${source} has several lines, which together are the password`);
+    warnOrRefuse(
+      context,
+      strictness,
+      `${source} has several lines, which together are the password`,
+      'SB_PASSWORD_LINES',
+    );
   // On Windows, `echo secret > file` writes the space too.
   if (password !== password.trim())
-    context.stderr.write(`streambus: warning: ${source} begins or ends with a space, which is part of the password\n`);
+    warn(context, `${source} begins or ends with a space, which is part of the password`, 'SB_PASSWORD_WHITESPACE');
   const untrimmedPassword = text.replace(/\r?\n$/, '');
   return untrimmedPassword === password ? { password } : { password, untrimmedPassword };
 }

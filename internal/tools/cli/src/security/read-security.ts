@@ -3,8 +3,9 @@ import { findMisspelled } from '@streambus/settings';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import type { StrictOption } from '../options/strict.ts';
+import { warn } from '../output/warning.ts';
 import type { ClientSecurity } from './client-security.ts';
-import { type CommandConfig, readCommandConfig } from './command-config.ts';
+import { type CommandConfig, type IgnoredAddress, readCommandConfig } from './command-config.ts';
 import { type FilePassword, promptForPassword, readPasswordFile } from './passwords.ts';
 import { readCaCertificates } from './stores.ts';
 
@@ -34,18 +35,19 @@ export async function readSecurity(
   options: SecurityOptions,
   context: SecurityContext,
 ): Promise<CommandConfig & Pick<FilePassword, 'untrimmedPassword'>> {
-  warnOfMisspelledVariables(context);
+  const ofVariable = checkVariables(context);
   const given = (name: keyof typeof variables): string | undefined =>
     options[name] ?? (context.environment[variables[name]] || undefined);
   const path = given('commandConfig');
   const config: CommandConfig =
     path === undefined ? { bootstrap: undefined } : await readCommandConfig(context, path, '--command-config', options);
+  const ignoredAddress = config.ignoredAddress ?? ofVariable;
   const authorities = given('tlsCa');
   const tls = authorities === undefined ? config.tls : await readTls(context, authorities);
   const user = given('user');
   if (user === undefined) {
     if (options.passwordFile !== undefined) throw new CliError('CLI_USAGE', '--password-file needs --user NAME');
-    return { ...config, tls };
+    return { ...config, ignoredAddress, tls };
   }
   const file = given('passwordFile');
   const { password, ...otherForm } =
@@ -54,6 +56,7 @@ export async function readSecurity(
       : await readPasswordFile(context, '--password-file', file, options);
   return {
     bootstrap: config.bootstrap,
+    ignoredAddress,
     tls,
     mechanism: config.mechanism,
     credentials: { user, password },
@@ -61,12 +64,18 @@ export async function readSecurity(
   };
 }
 
-function warnOfMisspelledVariables({ environment, stderr }: SecurityContext): void {
-  const known = [...Object.values(variables), 'STREAMBUS_BOOTSTRAP', 'STREAMBUS_PASSWORD'];
-  for (const name of Object.keys(environment)) {
+/** Warns of misspelled variables. @returns the one that is meant to name the cluster */
+function checkVariables(context: SecurityContext): IgnoredAddress | undefined {
+  const known = [...Object.values(variables), 'STREAMBUS_BOOTSTRAP', 'STREAMBUS_PASSWORD', 'STREAMBUS_STRICT'];
+  let ignored: IgnoredAddress | undefined;
+  for (const [name, address] of Object.entries(context.environment)) {
     const meant = findMisspelled(name, known);
-    if (meant !== undefined) stderr.write(`streambus: warning: ${name} is ignored; did you mean ${meant}?\n`);
+    if (meant === undefined) continue;
+    warn(context, `${name} is ignored; did you mean ${meant}?`, 'SB_VARIABLE_IGNORED');
+    if (meant === 'STREAMBUS_BOOTSTRAP' && address)
+      ignored = { problem: `${name} is set instead of ${meant}`, address };
   }
+  return ignored;
 }
 
 async function readTls(context: SecurityContext, path: string): Promise<ClientSecurity['tls']> {

@@ -103,6 +103,7 @@ const transactions = json('transactions list', 'transactions describe open', 'tr
 const access: readonly Step[] = [
   ...json('users add ann --new-password-file password --iterations 4096', 'users list'),
   ...json('acls add ann --allow read,write --topic orders', 'acls list'),
+  ...json('acls remove ann --dry-run'),
   ...json('acls remove ann --allow write --topic orders', 'acls remove ann --yes'),
   ...json('quotas add ann --producer-byte-rate 1000000', 'quotas list', 'quotas remove ann', 'users remove ann --yes'),
   ...plain('users remove ann --yes', 'acls remove --deny write', 'acls add ann --allow fly --topic orders'),

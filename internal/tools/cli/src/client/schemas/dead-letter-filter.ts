@@ -1,5 +1,6 @@
 import type { DeadLetter } from '@streambus/client';
 import { readFrame } from '@streambus/schemas';
+import type { OnWarning } from '../../output/warning.ts';
 import type { ConsumedRecord } from '../../records/record.ts';
 import { filterOption, type RecordFilter } from '../../records/record-filter.ts';
 import { schemaHeaderOf } from '../../records/schema-header.ts';
@@ -26,9 +27,9 @@ export function createLetterMatcher(
   { matches, structured }: LetterFilter,
   registry: string | undefined,
   connection: ClientConnection,
-  notice: (text: string) => void,
+  notice: OnWarning,
 ): { matches(letter: DeadLetter): Promise<boolean> } & Disposable {
-  if (matches.advice !== undefined) notice(matches.advice);
+  if (matches.advice !== undefined) notice(matches.advice, 'SB_AMBIGUOUS_FILTER');
   const decoder = createRecordDecoder(registry, connection, notice);
   return {
     async matches(letter) {

@@ -3,6 +3,7 @@ import { fallbackTo, toError } from '@streambus/runtime';
 import { formatRecord, openFrame, readFrame, type Schema, SchemaError, type SchemaId } from '@streambus/schemas';
 import { readRegistered } from '@streambus/schemas/registry';
 import { CliError } from '../../base/errors.ts';
+import type { OnWarning } from '../../output/warning.ts';
 import type { ConsumedRecord } from '../../records/record.ts';
 import { schemaHeaderOf } from '../../records/schema-header.ts';
 import type { ClientConnection } from '../client-connection.ts';
@@ -27,7 +28,7 @@ const contextSetting = 'confluent.schema.validation.context.name';
 export function createRecordDecoder(
   registryUrl: string | undefined,
   connection: ClientConnection,
-  notice: (text: string) => void,
+  notice: OnWarning,
 ): RecordDecoder {
   const registry = openRegistry('--registry', registryUrl, connection);
   const known = new Map<string, Promise<Schema | SchemaProblem>>();
@@ -59,7 +60,7 @@ export function createRecordDecoder(
     if (!noticed.has(frame.id) && noticed.size < maxNotices) {
       noticed.add(frame.id);
       const { topic, partition, offset } = record;
-      notice(`the ${part} at offset ${offset} of ${topic}-${partition} is not decoded: ${problem}`);
+      notice(`the ${part} at offset ${offset} of ${topic}-${partition} is not decoded: ${problem}`, 'SB_NOT_DECODED');
     }
     return bytes;
   };
@@ -82,14 +83,17 @@ interface SchemaProblem {
 async function readContext(
   connection: ClientConnection,
   topic: string,
-  notice: (text: string) => void,
+  notice: OnWarning,
 ): Promise<string | undefined> {
   const transport = createTransport(connection, `cannot read the settings of ${topic}`);
   const entries = await describeConfig(transport, 'topic', topic, { keys: [contextSetting] }).catch(
     fallbackTo(undefined),
   );
   if (entries === undefined)
-    notice(`the settings of ${topic} cannot be read, so schema ids are those of the default context`);
+    notice(
+      `the settings of ${topic} cannot be read, so schema ids are those of the default context`,
+      'SB_DEFAULT_SCHEMA_CONTEXT',
+    );
   const name = entries?.find((entry) => entry.name === contextSetting)?.value?.trim();
   return !name || name === 'default' ? undefined : `:.${name.replace(/^:?\.?|:$/g, '')}:`;
 }

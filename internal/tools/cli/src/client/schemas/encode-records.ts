@@ -3,6 +3,7 @@ import { assertNoWriteTransforms, encodeFramed, parseRecord, type Schema, Schema
 import { readRegistered } from '@streambus/schemas/registry';
 import { CliError } from '../../base/errors.ts';
 import { toWarning } from '../../options/strict.ts';
+import type { OnWarning } from '../../output/warning.ts';
 import type { CsvRow } from '../../records/csv-notation.ts';
 import type { RecordContent } from '../../records/record.ts';
 import { schemaHeaderName } from '../../records/schema-header.ts';
@@ -53,7 +54,7 @@ export async function readEncoder(
   encoding: EncodingOptions,
   connection: ClientConnection,
   what: string,
-  warn?: (text: string, kind?: string) => void,
+  warn?: OnWarning,
 ): Promise<EncodeRecord> {
   const {
     schema: subject,
@@ -88,6 +89,7 @@ export async function readEncoder(
     const warnOfNull = (column: string): void =>
       warn?.(
         `warning: empty cells of ${column} are sent as null; choose with --empty-cells null or --empty-cells string`,
+        'SB_EMPTY_CELLS',
       );
     const convert = createRowConverter(options, emptyCells === undefined ? warnOfNull : undefined);
     let converted: unknown;
@@ -118,7 +120,7 @@ function withNumericKey(
   record: RecordContent,
   row: unknown,
   { keyField, keySchema, numericKeys, strict }: EncodingOptions,
-  warn?: (text: string, kind?: string) => void,
+  warn?: OnWarning,
 ): RecordContent {
   const value = keyField !== undefined && isJsonObject(row) ? row[keyField] : undefined;
   if ((typeof value !== 'number' && typeof value !== 'bigint') || `${value}` === `${record.key}`) return record;
@@ -127,7 +129,7 @@ function withNumericKey(
   if (numericKeys === 'cell' || keySchema !== undefined) return record;
   const problem = `has the key ${record.key}, but ${value} as ${keyField} of its value; choose with --numeric-keys cell or --numeric-keys number`;
   if (strict) throw new Error(problem);
-  warn?.(toWarning(`a row ${problem}`), 'numeric key');
+  warn?.(toWarning(`a row ${problem}`), 'SB_CSV_NUMERIC_KEY');
   return record;
 }
 

@@ -2,6 +2,7 @@ import { toError } from '@streambus/runtime';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import { toCell } from '../../output/table.ts';
+import { warn } from '../../output/warning.ts';
 import { type ConnectionOptions, readConnection } from '../connection.ts';
 import { openRegistry } from './open-registry.ts';
 import { resolveAlias, subjectPath } from './registered-versions.ts';
@@ -35,19 +36,19 @@ export async function withRegistry<Result>(
 }
 
 /** Finds the subject that a name stands for, and warns if it is another one. */
-export async function followAlias(registry: RegistryClient, subject: string, { stderr }: CliContext): Promise<string> {
+export async function followAlias(registry: RegistryClient, subject: string, context: CliContext): Promise<string> {
   const target = await resolveAlias(registry, subject);
   if (target !== subject)
-    stderr.write(`streambus: warning: ${subject} is an alias, so this applies to ${toCell(target)}\n`);
+    warn(context, `${subject} is an alias, so this applies to ${toCell(target)}`, 'SB_SUBJECT_ALIAS');
   return target;
 }
 
 /** Settings may be given before the first version, so a misspelled subject is not an error. */
-export async function warnIfUnused(registry: RegistryClient, subject: string, { stderr }: CliContext): Promise<void> {
+export async function warnIfUnused(registry: RegistryClient, subject: string, context: CliContext): Promise<void> {
   // Such a name stands for a context.
   if (/^:\.[^:]*:?$/.test(subject)) return;
   await registry.ask('GET', `${subjectPath(subject)}/versions`).catch((thrown: unknown) => {
     if (!(thrown instanceof RefusedRequest)) throw thrown;
-    if (thrown.code === 40401) stderr.write(`streambus: warning: the subject ${toCell(subject)} has no versions\n`);
+    if (thrown.code === 40401) warn(context, `the subject ${toCell(subject)} has no versions`, 'SB_SUBJECT_UNUSED');
   });
 }

@@ -14,6 +14,7 @@ import { brokerIdOption } from '../../options/options.ts';
 import { toWarning } from '../../options/strict.ts';
 import { confirm } from '../../output/confirm.ts';
 import { printResult } from '../../output/result.ts';
+import { advise } from '../../output/warning.ts';
 
 interface ReplaceOptions extends CommonOptions {
   readonly acceptLoss?: true;
@@ -28,15 +29,18 @@ export function defineReplace(command: Command, context: CliContext): void {
     .argument('<ID>', 'node.id of the broker', brokerIdOption)
     .option('--accept-loss', 'do not ask if no other broker has all records of a partition');
   addCommonOptions(command);
-  command.action((id: number, options: ReplaceOptions) => replace(id, options, context));
+  command.action((id: number, options: ReplaceOptions) =>
+    // The alias `add` may mean a new broker. For `replace`, an unknown id is a mistake that would hide lost records.
+    replace(id, command.parent?.args[0] === 'add' && options.strict !== true, options, context),
+  );
 }
 
-async function replace(id: number, options: ReplaceOptions, context: CliContext): Promise<void> {
+async function replace(id: number, mayBeNew: boolean, options: ReplaceOptions, context: CliContext): Promise<void> {
   const failure = `cannot replace broker ${id}`;
   const transport = createTransport(await readConnection(options, context), failure);
   const obstacle = await findObstacle(transport, id);
-  if (obstacle?.isHarmless === true && options.strict !== true)
-    context.stderr.write(`streambus: ${toWarning(`broker ${id}: ${obstacle.problem}`)}\n`);
+  if (obstacle?.isHarmless === true && mayBeNew)
+    advise(context, toWarning(`broker ${id}: ${obstacle.problem}`), 'SB_NEW_BROKER');
   else if (obstacle !== undefined) throw new CliError('CLI_FAILED', `${failure}: ${obstacle.problem}`);
   const lost = await findLostPartitions(transport, id);
   const hidden = await describeHiddenReplicas(transport, ({ brokerId }) => brokerId === id);

@@ -10,6 +10,7 @@ import { addAliases } from '../../options/kafka-options.ts';
 import { brokerIdOption, pairsOption, textsOption } from '../../options/options.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
+import { advise } from '../../output/warning.ts';
 
 const examples = `
 Dynamic settings take effect at once and survive restarts. They override the
@@ -62,7 +63,7 @@ async function run(options: SettingsOptions, context: CliContext): Promise<void>
   }
   const settings = await readAll(transport, running.filter(isSelected));
   for (const id of down.filter(isSelected))
-    context.stderr.write(`streambus: broker ${id} is not running, so its own settings are not shown\n`);
+    advise(context, `broker ${id} is not running, so its own settings are not shown`, 'SB_PARTIAL_RESULT');
   printResult(context, options, settings, formatSettings(settings));
 }
 

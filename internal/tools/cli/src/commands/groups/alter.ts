@@ -17,6 +17,7 @@ import {
 } from '../../options/setting-options.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { toCell } from '../../output/table.ts';
+import { advise } from '../../output/warning.ts';
 
 const examples = `
 A group can have settings before its first member joins. Groups of the classic
@@ -54,21 +55,25 @@ async function alter(names: readonly string[], options: AlterOptions, context: C
   if (options.dryRun !== true) await alterSettings(transport, 'group', names, changes, { validateOnly: false });
   const { found, missing, describeMissing } = await findGroups(transport, names);
   for (const name of missing) {
-    context.stderr.write(
-      `streambus: ${toCell(describeMissing(name))} (the settings apply as soon as the group exists)\n`,
+    advise(
+      context,
+      `${toCell(describeMissing(name))} (the settings apply as soon as the group exists)`,
+      'SB_GROUP_SETTING_UNUSED',
     );
   }
   for (const group of found) {
     const unused = unusedSettings(group, changes);
     if (unused.length === 0) continue;
     const which = `${toCell(JSON.stringify(group.group))} is a ${group.type} group`;
-    context.stderr.write(`streambus: ${which}, which does not use ${unused.join(', ')}\n`);
+    advise(context, `${which}, which does not use ${unused.join(', ')}`, 'SB_GROUP_SETTING_UNUSED');
   }
   if (changes.some(({ key, value }) => key === 'errors.deadletterqueue.topic.name' && value)) {
     const queues = await listQueues(transport).catch(fallbackTo<readonly string[]>([]));
     for (const name of names.filter((each) => queues.includes(each)))
-      context.stderr.write(
-        `streambus: ${toCell(name)} is a job queue, which keeps its failed jobs and sends no dead letters\n`,
+      advise(
+        context,
+        `${toCell(name)} is a job queue, which keeps its failed jobs and sends no dead letters`,
+        'SB_GROUP_SETTING_UNUSED',
       );
   }
   if (options.dryRun === true) return printResult(context, options, plan, formatPlan('GROUP', plan));

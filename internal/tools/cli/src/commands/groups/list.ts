@@ -16,6 +16,7 @@ import { describeFailures } from '../../client/refusals.ts';
 import { createTransport } from '../../client/transport.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
+import { advise } from '../../output/warning.ts';
 
 interface ListOptions extends ResultOptions, ConnectionOptions {}
 
@@ -60,7 +61,7 @@ export async function printGroups(
   if (failures.length > 0) throw new CliError('CLI_FAILED', `the list is incomplete: ${describeFailures(failures)}`);
   const unknown = [...progress.errors.values(), ...progress.leaderErrors.values()].filter((error) => !isGone(error));
   if (unknown.length > 0)
-    context.stderr.write(`streambus: the lag of some groups is unknown: ${describeFailures(unknown)}\n`);
+    advise(context, `the lag of some groups is unknown: ${describeFailures(unknown)}`, 'SB_PARTIAL_RESULT');
 }
 
 function formatSummaries(groups: readonly SummarizedGroup[]): string {

@@ -24,6 +24,7 @@ import { type StrictOption, toWarning } from '../../options/strict.ts';
 import { confirm } from '../../output/confirm.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
+import { advise } from '../../output/warning.ts';
 import { readFileOption } from '../../records/input.ts';
 import { partitionsOption, readGroupAndPartitions } from './partition-arguments.ts';
 
@@ -116,7 +117,7 @@ async function reset(
   const { partitions, changes, deletions, problems } = planned;
   const warn = (problem: string): void => {
     if (options.strict) throw new CliError('CLI_FAILED', `${what} completely: ${problem}`);
-    context.stderr.write(`streambus: ${toWarning(problem)}\n`);
+    advise(context, toWarning(problem), 'SB_RESET_INCOMPLETE');
   };
   for (const problem of problems) warn(problem);
   const report = (deleted: GroupResetPlan['deletions']) => ({

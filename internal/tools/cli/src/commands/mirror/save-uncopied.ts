@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { ClusterLink } from '@streambus/client/tools';
-import { type DiskFile, rethrowProgrammingError, toError } from '@streambus/runtime';
+import { type DiskFile, rethrowProgrammingError, toError, type WarningCode } from '@streambus/runtime';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import type { ClientConnection } from '../../client/client-connection.ts';
@@ -8,6 +8,7 @@ import { requireBroker } from '../../client/first-contact.ts';
 import { findTopic, openCluster } from '../../client/open-cluster.ts';
 import { findStarts } from '../../client/partition-offsets.ts';
 import { createPartitionSource } from '../../client/partition-source.ts';
+import { advise } from '../../output/warning.ts';
 import { formatJsonLine } from '../../records/json-notation.ts';
 import type { ConsumedRecord } from '../../records/record.ts';
 import type { Response } from './output.ts';
@@ -88,7 +89,7 @@ async function* readRange(
     cluster,
     partition,
     isolationLevel: readCommitted,
-    notice: (text: string): void => void stderr.write(`streambus: ${text}\n`),
+    notice: (text: string, code: WarningCode): void => advise({ stderr }, text, code),
     findLast: async () => new Map<number, number>(),
   };
   if (toOffset < 0) throw new Error(`the leader of partition ${partition} does not respond`);

@@ -1,3 +1,4 @@
+import { warn } from '../../output/warning.ts';
 // Serves target clusters below metadata level 16. A broker of 0.2.0 copies the log of a queue that it cannot load, and
 // reports the copy as complete.
 
@@ -21,14 +22,14 @@ export async function withUnusableQueues(options: CommonOptions, context: CliCon
   if (mirror.missing === null || names.length === 0) return mirror;
   const what = `cannot check the queues of the mirror ${mirror.name}`;
   const transport = createTransport(await readConnection(options, context), what, { returnsErrorsOf: manageQueue });
-  const warn = (thrown: unknown): undefined => {
+  const onError = (thrown: unknown): undefined => {
     if (!(thrown instanceof CliError || thrown instanceof ClientError)) throw thrown;
-    context.stderr.write(`streambus: warning: ${thrown.message}\n`);
+    warn(context, thrown.message, 'SB_PARTIAL_RESULT');
   };
-  const metadata = await readMetadata(transport, names).catch(warn);
+  const metadata = await readMetadata(transport, names).catch(onError);
   const missing = [...mirror.missing];
   for (const { name, isQueue, hasJobFeatures } of metadata?.topics.values() ?? []) {
-    if (!isQueue || hasJobFeatures || (await canLoad(transport, context, name).catch(warn)) !== false) continue;
+    if (!isQueue || hasJobFeatures || (await canLoad(transport, context, name).catch(onError)) !== false) continue;
     missing.push({
       kind: unusableQueue,
       topic: name,

@@ -8,7 +8,7 @@ import {
   describeQueue,
   promoteDelayedJobs,
   promoteJob,
-  retryFailedJobs,
+  retryAndCountSkipped,
   retryJob,
 } from '@streambus/client/admin';
 import type { Operation } from '@streambus/security';
@@ -22,6 +22,7 @@ import { type StrictOption, warnOrRefuse } from '../../options/strict.ts';
 import { type ConfirmOption, confirm } from '../../output/confirm.ts';
 import { printResult } from '../../output/result.ts';
 import { toCell } from '../../output/table.ts';
+import { warn } from '../../output/warning.ts';
 
 interface JobChange {
   readonly description: string;
@@ -31,7 +32,11 @@ interface JobChange {
   /** The result of a successful change. */
   readonly done: string;
   one(...call: Parameters<typeof retryJob>): Promise<string>;
-  all?(transport: AdminTransport, queue: string): Promise<number>;
+  all?(
+    transport: AdminTransport,
+    queue: string,
+    options: ChangeOptions,
+  ): Promise<{ readonly jobs: number; readonly skipped?: number }>;
 }
 
 const changes: Readonly<Record<'retry' | 'promote' | 'cancel' | 'discard', JobChange>> = {
@@ -41,7 +46,10 @@ const changes: Readonly<Record<'retry' | 'promote' | 'cancel' | 'discard', JobCh
     operation: 'write',
     done: 'retried',
     one: retryJob,
-    all: retryFailedJobs,
+    async all(transport, queue, { includeSuperseded }) {
+      const { changed, skipped } = await retryAndCountSkipped(transport, queue, { includeSuperseded });
+      return { jobs: changed, skipped };
+    },
   },
   promote: {
     description: 'run delayed jobs now',
@@ -49,7 +57,7 @@ const changes: Readonly<Record<'retry' | 'promote' | 'cancel' | 'discard', JobCh
     operation: 'write',
     done: 'promoted',
     one: promoteJob,
-    all: promoteDelayedJobs,
+    all: async (transport, queue) => ({ jobs: await promoteDelayedJobs(transport, queue) }),
   },
   cancel: {
     description: 'remove waiting or delayed jobs',
@@ -74,6 +82,7 @@ const reasons: Readonly<Record<string, string>> = {
 
 interface ChangeOptions extends CommonOptions, StrictOption {
   readonly all?: true;
+  readonly includeSuperseded?: true;
 }
 
 export function defineChange(command: Command, context: CliContext, verb: keyof typeof changes): void {
@@ -83,21 +92,21 @@ export function defineChange(command: Command, context: CliContext, verb: keyof 
     .argument('<QUEUE>', 'name of the queue')
     .argument(all === undefined ? '<ID...>' : '[ID...]', 'ids of the jobs');
   if (all !== undefined) command.option('--all', `${verb} all ${states} jobs`);
+  if (verb === 'retry')
+    command.option('--include-superseded', 'with --all: also retry a job whose id a later job has used');
   addCommonOptions(command);
   command.action(async (queue: string, ids: readonly string[], options: ChangeOptions) => {
     if ((options.all === true) === ids.length > 0)
       throw new CliError('CLI_USAGE', 'give either the ids of jobs or --all');
+    if (options.includeSuperseded && !options.all) throw new CliError('CLI_USAGE', '--include-superseded needs --all');
     const call = { queue, what: `cannot ${verb} jobs of ${queue}`, operation };
     if (options.all === true && all !== undefined) {
-      const jobs = await withQueue(options, context, call, async (transport) => {
-        const changed = await all(transport, queue);
-        if (changed === 0 && verb === 'retry') await explainSkipped(context, transport, queue);
-        return changed;
-      });
-      return printResult(context, options, { jobs }, `${done} ${countJobs(jobs)}\n`);
+      const result = await withQueue(options, context, call, (transport) => all(transport, queue, options));
+      if (result.skipped) warn(context, describeSkipped(result.skipped, options), 'SB_JOBS_SKIPPED');
+      return printResult(context, options, result, `${done} ${countJobs(result.jobs)}\n`);
     }
     const results: { readonly id: string; readonly result: string }[] = [];
-    const onProblem = ({ message }: Error): void => warnOrRefuse(context, options, message);
+    const onProblem = ({ message }: Error): void => warnOrRefuse(context, options, message, 'SB_SUPERSEDED_JOB');
     try {
       await withQueue(options, context, call, async (transport) => {
         for (const id of new Set(ids)) results.push({ id, result: await one(transport, queue, id, { onProblem }) });
@@ -117,12 +126,11 @@ export function defineChange(command: Command, context: CliContext, verb: keyof 
   });
 }
 
-async function explainSkipped({ stderr }: CliContext, transport: AdminTransport, queue: string): Promise<void> {
-  const { failed } = (await describeQueue(transport, queue)).counts;
-  if (failed > 0)
-    stderr.write(
-      `streambus: warning: skipped ${countJobs(failed)} whose id a later job has used; retry or discard such a job by its ref, which "queues jobs --state failed" shows\n`,
-    );
+function describeSkipped(skipped: number, { includeSuperseded }: ChangeOptions): string {
+  const advice = includeSuperseded
+    ? 'an id has one unfinished job at a time, so repeat the command when that job has ended'
+    : 'retry or discard such a job by its ref, which "queues jobs --state failed" shows, or add --include-superseded';
+  return `skipped ${countJobs(skipped)} whose id a later job has used; ${advice}`;
 }
 
 /** Delayed jobs come first, because they become waiting ones. */

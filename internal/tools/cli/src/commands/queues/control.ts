@@ -46,7 +46,7 @@ export function defineRateLimit(command: Command, context: CliContext): void {
     if (max === undefined && remove !== true) throw new CliError('CLI_USAGE', 'give either --max or --remove');
     const limit = max === undefined ? undefined : { max, perMs };
     const call = { queue, what: `cannot change the rate limit of ${queue}`, operation: 'alterConfigs' } as const;
-    const onProblem = ({ message }: Error): void => warnOrRefuse(context, options, message);
+    const onProblem = ({ message }: Error): void => warnOrRefuse(context, options, message, 'SB_LOW_RATE_LIMIT');
     await withQueue(options, context, call, (transport) => setQueueRateLimit(transport, queue, limit, onProblem));
     const text =
       limit === undefined

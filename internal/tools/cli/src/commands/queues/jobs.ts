@@ -8,6 +8,7 @@ import { withQueue } from '../../client/queues.ts';
 import { countOption } from '../../options/options.ts';
 import { printResult } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
+import { advise } from '../../output/warning.ts';
 import { jobToJson, type ShownJob, workerOf } from './show-job.ts';
 
 const maxShownCharacters = 50;
@@ -55,7 +56,7 @@ export function defineJobs(command: Command, context: CliContext): void {
     const none = `the queue ${queue} has no ${search ? 'matching ' : ''}${state} jobs\n`;
     printResult(context, options, shown, shown.length === 0 ? none : table);
     if (jobs.length > limit)
-      context.stderr.write(`streambus: there are more ${state} jobs; --limit lists more than ${limit}\n`);
+      advise(context, `there are more ${state} jobs; --limit lists more than ${limit}`, 'SB_LIST_LIMITED');
   });
 }
 

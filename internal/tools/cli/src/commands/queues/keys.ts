@@ -7,6 +7,7 @@ import { countOption } from '../../options/options.ts';
 import { formatDuration } from '../../output/duration.ts';
 import { printResult } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
+import { advise } from '../../output/warning.ts';
 
 /** A broker lists at most 1,000, and one more than the limit shows whether the list is complete. */
 const maxLimit = 999;
@@ -69,5 +70,5 @@ function addListOptions(command: Command, what: string): void {
 }
 
 function reportMore(context: CliContext, what: string, { limit }: ListOptions): void {
-  context.stderr.write(`streambus: there are more ${what} than the --limit of ${limit}\n`);
+  advise(context, `there are more ${what} than the --limit of ${limit}`, 'SB_LIST_LIMITED');
 }

@@ -90,6 +90,12 @@ describe('streambus schemas check', () => {
     expect(JSON.parse(stdout)).toMatchObject({ compatible: true, outcome: doubt ? 'unproved' : 'compatible' });
   });
 
+  it('compares the schemas within requests of a registry', async () => {
+    const wrap = (schema: string): string => JSON.stringify({ schema });
+    expect(await check({ 'a.json': wrap(old), 'b.json': wrap(wider) })).toMatchObject({ code: 0 });
+    expect(await check({ 'a.json': wrap(old), 'b.json': wrap(breaking) })).toMatchObject({ code: 1 });
+  });
+
   it('names what breaks which consumers', async () => {
     const { code, stdout, stderr } = await check({ 'old.avsc': old, 'new.avsc': breaking });
     expect([code, stderr]).toEqual([1, 'streambus: new.avsc is not compatible with old.avsc\n']);
@@ -178,8 +184,8 @@ describe('streambus schemas check', () => {
   it.each<[string, Record<string, string>, string[], string]>([
     ['an empty file', { 'a.proto': '\n', 'b.proto': money('int64') }, [], 'a.proto is empty'],
     [
-      'a request',
-      { a: '{"schema":"\\"long\\""}', b: '{"schema":"\\"string\\""}' },
+      'a request whose schema is not a string',
+      { a: '{"schema":{}}', b: '{"schema":{}}' },
       [],
       'b is not a schema: it has schema',
     ],

@@ -9,13 +9,14 @@ import { type RegistryOptions, withRegistry } from '../../client/schemas/with-re
 import { onlyOnce, pairsOption } from '../../options/options.ts';
 import { warnOrRefuse } from '../../options/strict.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
-import { readFileOption } from '../../records/input.ts';
+import { warn } from '../../output/warning.ts';
 import { type Baseline, compare, describeVerdict, type Level, levelOption, readSubject } from './compare.ts';
 import { type Import, readImports } from './imports.ts';
 import {
   describeExcess,
   describeOtherJson,
   readSchemaFile,
+  readSchemaText,
   type SchemaFile,
   type TypeOption,
   typeOption,
@@ -92,7 +93,7 @@ async function run(files: readonly string[], options: CheckOptions, context: Cli
   const imports = await readImports(context, file, { preferred: named, fallback: [] });
   const next = parse(file, imports);
   const excess = describeExcess(file);
-  if (excess !== undefined) warnOrRefuse(context, options, excess);
+  if (excess !== undefined) warnOrRefuse(context, options, excess, 'SB_SCHEMA_TOO_LARGE');
   const baseline =
     subject === undefined
       ? await readFiles(old, { file, imports, named }, options, context)
@@ -146,7 +147,7 @@ async function readRegistered(
 
 async function readNamed(context: CliContext, option: string, files: NamedFiles = []): Promise<readonly Import[]> {
   const imports: Import[] = [];
-  for (const [name, path] of files) imports.push({ name, text: await readFileOption(context, option, path) });
+  for (const [name, path] of files) imports.push({ name, text: await readSchemaText(context, option, path) });
   return imports;
 }
 
@@ -163,8 +164,10 @@ async function readFiles(
     const imports = await readImports(context, file, { preferred, fallback: next.named });
     const shared = imports.filter(({ foundAt }) => foundAt && next.imports.some((each) => each.foundAt === foundAt));
     for (const { name } of shared)
-      context.stderr.write(
-        `streambus: warning: ${path} and ${next.file.path} import the same file ${name}, so a change in it is not seen; name its old version with --old-reference\n`,
+      warn(
+        context,
+        `${path} and ${next.file.path} import the same file ${name}, so a change in it is not seen; name its old version with --old-reference`,
+        'SB_SCHEMA_SHARED_IMPORT',
       );
     versions.push({ name: path, schema: parse(file, imports, { lenient: true }) });
   }

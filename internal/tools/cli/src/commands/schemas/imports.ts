@@ -1,8 +1,8 @@
 import { dirname, join, posix, resolve, sep } from 'node:path';
 import { fallbackTo, isJsonObject, isObject } from '@streambus/runtime';
 import type { SchemaReference, SchemaType } from '@streambus/schemas';
-import { type InputContext, readFileOption } from '../../records/input.ts';
-import { parseJson, type SchemaFile } from './schema-file.ts';
+import type { InputContext } from '../../records/input.ts';
+import { parseJson, readSchemaText, type SchemaFile } from './schema-file.ts';
 
 export interface Import extends SchemaReference {
   /** The absolute path, if the file was found beside the schema. */
@@ -38,7 +38,7 @@ export async function readImports(
   const readBeside = async (name: string): Promise<Import | undefined> => {
     for (const relative of hasDirectory ? pathsOf(name, main) : []) {
       const path = join(dirname(main.path), relative);
-      if (await isFile(path)) return { name, text: await readFileOption(context, '', path), foundAt: resolve(path) };
+      if (await isFile(path)) return { name, text: await readSchemaText(context, '', path), foundAt: resolve(path) };
     }
     return undefined;
   };

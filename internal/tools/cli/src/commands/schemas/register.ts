@@ -3,11 +3,20 @@ import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import { addConnectionOptions } from '../../client/connection.ts';
 import { subjectPath } from '../../client/schemas/registered-versions.ts';
+import { RefusedRequest, type RegistryClient } from '../../client/schemas/registry-client.ts';
 import { type RegistryOptions, withRegistry } from '../../client/schemas/with-registry.ts';
 import { pairsOption } from '../../options/options.ts';
 import { warnOrRefuse } from '../../options/strict.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
-import { describeOtherJson, readSchemaFile, type TypeOption, typeOption } from './schema-file.ts';
+import { warn } from '../../output/warning.ts';
+import {
+  describeOtherJson,
+  hasKeyword,
+  parseJson,
+  readSchemaFile,
+  type TypeOption,
+  typeOption,
+} from './schema-file.ts';
 
 const help = `
 The registry refuses a schema that breaks consumers, by the compatibility level
@@ -22,11 +31,17 @@ interface RegisterOptions extends RegistryOptions, ResultOptions, TypeOption {
   readonly reference?: readonly (readonly [string, string])[];
 }
 
+interface Registered {
+  readonly id: number;
+  readonly version?: number;
+  readonly warnings?: readonly string[];
+}
+
 export function defineRegister(command: Command, context: CliContext): void {
   command
     .description('add a schema to a subject')
     .argument('<SUBJECT>', 'such as orders-value, for the values of the topic orders')
-    .argument('<FILE>', 'an Avro, JSON or Protobuf schema')
+    .argument('<FILE>', 'an Avro, JSON or Protobuf schema, or the output of "schemas show --json"')
     .addOption(typeOption())
     .option('--reference <NAME=SUBJECT:VERSION>', 'a registered schema that this one uses; repeatable', pairsOption)
     .option('--registry <URL>', 'the schema registry (default: that of the brokers)')
@@ -42,26 +57,44 @@ async function run(subject: string, file: string, options: RegisterOptions, cont
   const read = await readSchemaFile(context, file, options);
   // A document such as OpenAPI can be registered for other schemas to refer to.
   const problem = options.type === undefined ? describeOtherJson(read) : undefined;
-  if (problem !== undefined) warnOrRefuse(context, options, `${problem}; --type json confirms it`);
-  const { type: schemaType, text: schema } = read;
+  if (problem !== undefined)
+    warnOrRefuse(context, options, `${problem}; --type json confirms it`, 'SB_SCHEMA_WITHOUT_KEYWORDS');
+  const request = {
+    ...read.attributes,
+    schema: read.text,
+    schemaType: read.type,
+    ...(references.length > 0 && { references }),
+  };
   const {
     id,
     version,
     warnings = [],
-  } = await withRegistry(options, context, `cannot register ${file} for ${subject}`, (registry) =>
-    registry.ask<{ readonly id: number; readonly version?: number; readonly warnings?: readonly string[] }>(
-      'POST',
-      `${subjectPath(subject)}/versions`,
-      {
-        schema,
-        schemaType,
-        references,
-      },
-    ),
-  );
-  for (const warning of warnings) context.stderr.write(`streambus: warning: ${warning}\n`);
+  } = await withRegistry(options, context, `cannot register ${file} for ${subject}`, async (registry) => {
+    if (problem !== undefined && (await mayHaveRealSchema(registry, subject)))
+      throw new CliError(
+        'CLI_USAGE',
+        `${file} allows every record, so it would end the validation of ${subject}; --type json confirms that`,
+      );
+    return registry.ask<Registered>('POST', `${subjectPath(subject)}/versions`, request);
+  });
+  for (const warning of warnings) warn(context, warning, 'SB_REGISTRY_WARNING');
   const shown = version === undefined ? subject : `version ${version} of ${subject}`;
   printResult(context, options, { subject, version, id }, `${shown} has the id ${id}\n`);
+}
+
+/** Whether the subject's latest version restricts records, or this user cannot tell. */
+async function mayHaveRealSchema(registry: RegistryClient, subject: string): Promise<boolean> {
+  try {
+    const path = `${subjectPath(subject)}/versions/latest`;
+    const { schema, schemaType } = await registry.ask<{ readonly schema: string; readonly schemaType?: string }>(
+      'GET',
+      path,
+    );
+    return schemaType !== 'JSON' || hasKeyword(parseJson(schema));
+  } catch (thrown) {
+    if (!(thrown instanceof RefusedRequest)) throw thrown;
+    return thrown.code !== 40401;
+  }
 }
 
 function readReference([name, place]: readonly [string, string]): object {

@@ -27,6 +27,8 @@ export interface SchemaFile {
   readonly path: string;
   readonly type: SchemaType;
   readonly text: string;
+  /** The references, metadata and rules of a registry's request or response, if the file is one. */
+  readonly attributes?: Readonly<Record<'references' | 'metadata' | 'ruleSet', unknown>>;
 }
 
 /**
@@ -42,6 +44,12 @@ export async function readSchemaFile(
   expected?: SchemaType,
 ): Promise<SchemaFile> {
   const text = await readFileOption(context, '', path);
+  const wrapped = unwrap(text);
+  if (wrapped !== undefined) {
+    // Registries omit the type of an Avro schema.
+    const type = wrapped.type ?? (options.type && typesByOption[options.type]) ?? 'AVRO';
+    return { ...wrapped, path, type };
+  }
   const extension = /\.(\w+)$/.exec(path)?.[1]?.toLowerCase() ?? '';
   const type =
     (options.type && typesByOption[options.type]) ??
@@ -53,6 +61,30 @@ export async function readSchemaFile(
   return { path, type, text };
 }
 
+/** Reads a schema whose format is known. @throws CliError CLI_USAGE */
+export async function readSchemaText(context: InputContext, option: string, path: string): Promise<string> {
+  const text = await readFileOption(context, option, path);
+  return unwrap(text)?.text ?? text;
+}
+
+/** Takes the schema out of a registry's request or response, such as the output of `schemas show --json`. */
+function unwrap(
+  document: string,
+): (Omit<SchemaFile, 'path' | 'type'> & { readonly type: SchemaType | undefined }) | undefined {
+  const json = parseJson(document);
+  if (!isJsonObject(json) || hasKeyword(json)) return undefined;
+  const { schema: text, schemaType, references, metadata, ruleSet } = json;
+  if (typeof text !== 'string') return undefined;
+  const type = Object.values(typesByOption).find((each) => each === schemaType);
+  // Other documents have a name or a URL in this field.
+  if (type === undefined && !/[{["]/.test(text)) return undefined;
+  return { text, type, attributes: { references, metadata, ruleSet } };
+}
+
+export function hasKeyword(json: unknown): boolean {
+  return isJsonObject(json) && Object.keys(json).some((key) => keyword.test(key));
+}
+
 /**
  * Any JSON object is formally a JSON Schema that allows everything, and so is compatible with anything.
  *
@@ -62,7 +94,7 @@ export function describeOtherJson({ path, type, text }: SchemaFile): string | un
   const json = type === 'JSON' ? parseJson(text) : undefined;
   if (!isJsonObject(json)) return undefined;
   const keys = Object.keys(json).filter((key) => !['title', 'description', '$comment'].includes(key));
-  if (keys.length === 0 || keys.some((key) => keyword.test(key))) return undefined;
+  if (keys.length === 0 || hasKeyword(json)) return undefined;
   const advice = keys.includes('schema') ? '; jq -r .schema extracts the schema from a request or a response' : '';
   return `${path} is not a schema: it has ${keys.slice(0, 3).join(', ')}, but no keyword such as type or properties${advice}`;
 }

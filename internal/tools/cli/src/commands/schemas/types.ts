@@ -1,9 +1,11 @@
+import { wantsUpgradeNotices } from '@streambus/runtime';
 import { readRegistered } from '@streambus/schemas/registry';
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { addConnectionOptions } from '../../client/connection.ts';
 import { subjectPath } from '../../client/schemas/registered-versions.ts';
 import { type RegistryOptions, withRegistry } from '../../client/schemas/with-registry.ts';
+import { printWarning } from '../../output/warning.ts';
 import { versionOption } from './version-option.ts';
 
 const help = `
@@ -45,9 +47,11 @@ async function run(subject: string, options: TypesOptions, context: CliContext):
   const { name, plainNumbers = false } = options;
   const format = (requireDefaults: boolean): string => schema.formatTypes(name, { requireDefaults, plainNumbers });
   const types = format(options.requireDefaults ?? false);
-  if (options.requireDefaults === undefined && types !== format(true)) {
-    context.stderr.write(
-      'warning: required properties with a default are optional, because older records may lack them; choose with --require-defaults or --no-require-defaults\n',
+  if (options.requireDefaults === undefined && wantsUpgradeNotices(context.environment) && types !== format(true)) {
+    printWarning(
+      context,
+      'warning: required properties with a default are optional, because older records may lack them; choose with --require-defaults or --no-require-defaults',
+      'SB_REQUIRE_DEFAULTS',
     );
   }
   context.stdout.write(types);

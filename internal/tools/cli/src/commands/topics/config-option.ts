@@ -30,7 +30,7 @@ export function warnOfIdleValidation(
   const needed = ['confluent.value.schema.validation', 'confluent.key.schema.validation'];
   if (!isOn('streambus.schema.validation.content') || needed.some(isOn)) return;
   const problem = `streambus.schema.validation.content checks nothing in ${topic} without ${needed.join(' or ')}`;
-  warnOrRefuse(context, options, problem);
+  warnOrRefuse(context, options, problem, 'SB_IDLE_CONTENT_CHECK');
 }
 
 /** A broker refuses a mistyped setting by listing all settings. This error suggests the intended one instead. */

@@ -50,7 +50,12 @@ export async function readFiles(
       if (entry.kind === 'directory') await visit(name);
       else if (/\.(?:avsc|proto|json)$/i.test(name)) files.push({ ...(await readSchemaFile(context, path, {})), name });
       else if (entry.kind === 'other' && (await isDirectory(context, path)))
-        warnOrRefuse(context, options, `${path} is a link to a directory, and is left out; --exclude confirms that`);
+        warnOrRefuse(
+          context,
+          options,
+          `${path} is a link to a directory, and is left out; --exclude confirms that`,
+          'SB_SCHEMA_FILE_SKIPPED',
+        );
     }
   };
   if (!(await isDirectory(context, directory))) throw new CliError('CLI_USAGE', `${directory} is not a directory`);

@@ -31,7 +31,8 @@ export async function readDirectory(
   const imported = new Set(files.flatMap(({ imports }) => imports.map(({ file }) => file)));
   const schemas = files.filter((file) => {
     const problem = imported.has(file) ? undefined : describeOtherJson(file);
-    if (problem !== undefined) warnOrRefuse(context, options, `${problem}; it is left out, which --exclude confirms`);
+    if (problem !== undefined)
+      warnOrRefuse(context, options, `${problem}; it is left out, which --exclude confirms`, 'SB_SCHEMA_FILE_SKIPPED');
     return problem === undefined;
   });
   return sortByImports(schemas);
