@@ -39,10 +39,10 @@ export interface Cluster extends Consuming, Sending, AsyncDisposable {
    *
    * @throws ClientError `CLIENT_INVALID` for a bad name or option
    */
-  queue<Input = unknown, Output = Input, Result = unknown, Progress = unknown>(
+  queue<Input = unknown, Output = Input, Result = unknown, Progress = unknown, Use extends string = 'call'>(
     name: string,
     options: QueueOptions<Input, Output> & { readonly keepMs: number },
-  ): OpenedKeepingQueue<Input, Output, Result, Progress>;
+  ): OpenedKeepingQueue<Input, Output, Result, Progress, Use>;
   /**
    * Returns a job queue, which is created at its first use. It needs a StreamBus cluster.
    *
@@ -54,10 +54,10 @@ export interface Cluster extends Consuming, Sending, AsyncDisposable {
    *
    * @throws ClientError `CLIENT_INVALID` for a bad name or option
    */
-  queue<Input = unknown, Output = Input, Result = unknown, Progress = unknown>(
+  queue<Input = unknown, Output = Input, Result = unknown, Progress = unknown, Use extends string = 'call'>(
     name: string,
     options?: QueueOptions<Input, Output>,
-  ): OpenedQueue<Input, Output, Result, Progress>;
+  ): OpenedQueue<Input, Output, Result, Progress, Use>;
   /**
    * Runs a transaction: all of its records are written, or none is read by consumers of committed records. Commits when
    * `work` resolves; aborts and rejects when it rejects, or when a record could not be sent. Transactions of one id run

@@ -6,7 +6,8 @@ import type { ConnectOptions } from './support/options/connect-options.ts';
 /** An outage must be visible also in a program that has no logger. */
 const warningLogger: Logger = {
   ...silentLogger,
-  warn: (_fields, message) => process.emitWarning(message, 'StreamBusWarning'),
+  warn: ({ code }, message) =>
+    process.emitWarning(message, 'StreamBusWarning', typeof code === 'string' ? code : undefined),
 };
 
 /**

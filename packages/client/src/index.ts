@@ -57,6 +57,11 @@ export type {
   ConsumerHandle,
   ConsumerState,
   ConsumerStatus,
+  ExactConsumerHandle,
+  ExactConsumerStatus,
+  ExactRunningConsumer,
+  ExactRunningWorker,
+  ExactWorkHandle,
   PartitionStatus,
   RunningConsumer,
   RunningWorker,
@@ -76,6 +81,11 @@ export type {
   AddedJob,
   AddOptions,
   BackoffOptions,
+  ExactFailedJob,
+  ExactJobStatus,
+  ExactQueue,
+  ExactQueuedJob,
+  ExactQueueWorkOptions,
   FailedJob,
   Job,
   JobAttempt,
@@ -136,3 +146,4 @@ export type {
   SendAllEvent,
   SendEvent,
 } from './support/telemetry/channels.ts';
+export { fakeAttempt, fakeFailedJob, fakeJob, fakeJobStatus, fakeWorker, fakeWorkerStatus } from './test-doubles.ts';

@@ -4,6 +4,7 @@ import type {
   Cluster,
   ConsumerHandle,
   ConsumerStatus,
+  ExactConsumerStatus,
   Job,
   JobHandler,
   Queue,
@@ -38,7 +39,7 @@ it('lets programs read the members of 0.2.0 without a check', () => {
   expectTypeOf((handle: WorkHandle): Promise<void> => handle.done).toBeFunction();
   expectTypeOf(async (handle: ConsumerHandle) =>
     (await handle.ready).status(),
-  ).returns.resolves.toEqualTypeOf<ConsumerStatus>();
+  ).returns.resolves.toEqualTypeOf<ExactConsumerStatus>();
   expectTypeOf((queue: Queue) => queue.work((job) => expectTypeOf(job.startedAt).toEqualTypeOf<Date>())).toBeFunction();
   expectTypeOf((queue: Queue, handler: JobHandler<unknown>): WorkHandle => queue.work(handler)).toBeFunction();
 });
@@ -79,17 +80,17 @@ it('types a handle as a running consumer, with the callbacks of its promises', (
   expectTypeOf((handle: ConsumerHandle) => handle.done.catch((error) => String(error))).returns.not.toBeAny();
   expectTypeOf((handle: ConsumerHandle) =>
     handle.ready.then((consumer) => consumer.status()),
-  ).returns.resolves.toEqualTypeOf<ConsumerStatus>();
+  ).returns.resolves.toEqualTypeOf<ExactConsumerStatus>();
   expectTypeOf(async (handle: WorkHandle) =>
     (await Promise.all([handle.ready])).map((worker) => worker.status()),
-  ).returns.resolves.toEqualTypeOf<ConsumerStatus[]>();
+  ).returns.resolves.toEqualTypeOf<ExactConsumerStatus[]>();
   expectTypeOf(async (handle?: WorkHandle) => (await handle?.ready)?.status()).returns.resolves.toEqualTypeOf<
-    ConsumerStatus | undefined
+    ExactConsumerStatus | undefined
   >();
   const withTimeout = <Value>(promise: Promise<Value>): Promise<Value> => promise;
   expectTypeOf(async (handle: WorkHandle) =>
     (await withTimeout(handle.ready)).status(),
-  ).returns.resolves.toEqualTypeOf<ConsumerStatus>();
+  ).returns.resolves.toEqualTypeOf<ExactConsumerStatus>();
 });
 
 it('accepts a test double whose tables cannot catch up, and gives programs those that can', () => {

@@ -53,7 +53,7 @@ const withFields =
       const message = `${name} of ${call} has the unknown field ${field}; its fields are ${Object.keys(fields).join(', ')}`;
       const error = new ClientError('CLIENT_INVALID', message);
       if (onUnknown === 'reject') throw error;
-      warnOrRefuse(settings, error);
+      warnOrRefuse(settings, error, 'SB_UNKNOWN_OPTION');
     }
     for (const [field, check] of Object.entries(fields)) check(value[field], call);
   };

@@ -55,7 +55,7 @@ async function existsAsWanted(transport: AdminTransport, wanted: NewTopic): Prom
 }
 
 /** Brokers report a value in their own notation: `1.0` for `1`, `true` for `TRUE`, and lists without spaces. */
-function isSameValue(one: string | null, other: string | null): boolean {
+export function isSameValue(one: string | null, other: string | null): boolean {
   if (one === null || other === null) return one === other;
   const simplify = (text: string): string => text.replaceAll(' ', '').toLowerCase();
   return simplify(one) === simplify(other) || Number(one || Number.NaN) === Number(other || Number.NaN);
@@ -104,6 +104,6 @@ function lookUp(transport: AdminTransport, topics: readonly { readonly name: str
 }
 
 /** The broker that takes the changes knows of them before the others do. */
-function atController(transport: AdminTransport): AdminTransport {
+export function atController(transport: AdminTransport): AdminTransport {
   return { call: (_, api, request, limits) => transport.call('controller', api, request, limits) };
 }

@@ -1,9 +1,11 @@
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { checkTopicName } from '../records/topics/topic.ts';
-import { ClientError } from '../support/errors/client-error.ts';
+import { ClientError, invalid } from '../support/errors/client-error.ts';
+import { adoptTopic } from './adopt-topic.ts';
 import { type ConfigChanges, toEntries } from './configs.ts';
 import { readMetadata } from './operations/metadata.ts';
 import { kafkaErrorOf, throwIfAny } from './operations/results.ts';
+import type { NewTopic } from './operations/topics.ts';
 import type { ChangeOptions } from './operations/transport.ts';
 import { refreshCached } from './refresh-cached.ts';
 import { creationAttempt, deletionAttempt, growthAttempt, type TopicAttempt } from './topic-attempts.ts';
@@ -29,11 +31,14 @@ export interface TopicOptions {
   readonly replicationFactor?: number;
   /** Another name of `replicationFactor`, which takes precedence. */
   readonly replicas?: number;
-  /** Succeeds if the topic exists, and leaves it as it is. Default false. */
+  /** Succeeds if the topic exists, and leaves it as it is, unless it is an empty `deadLetterTopic` that this client has created. Default false. */
   readonly ifNotExists?: boolean;
   /** Settings such as `{ 'retention.ms': 86_400_000 }`. */
   readonly config?: ConfigChanges;
 }
+
+/** That of StreamBus and of Apache Kafka: a week. */
+const defaultRetentionMs = 604_800_000;
 
 export async function listTopics(link: ClusterLink): Promise<readonly TopicSummary[]> {
   const topics = await withRetries(link, 'list the topics', async (transport) => {
@@ -55,20 +60,46 @@ export async function listTopics(link: ClusterLink): Promise<readonly TopicSumma
     }));
 }
 
-export async function createTopic(
-  link: ClusterLink,
-  name: string,
-  { partitions, replicas, replicationFactor = replicas, ifNotExists, config = {} }: TopicOptions = {},
-): Promise<void> {
+export async function createTopic(link: ClusterLink, name: string, options: TopicOptions = {}): Promise<void> {
+  const { partitions, replicas, replicationFactor = replicas, ifNotExists = false, config = {} } = options;
   const topic = { name: checkTopicName(name), partitions, replicas: replicationFactor, configs: toEntries(config) };
+  const misplaced = misplacedRetention(options);
+  if (misplaced === undefined)
+    return await link.provisionalTopics.trackCreation(name, createOrAdopt(link, topic, ifNotExists));
+  const refusal = invalid(
+    `createTopic has no option ${misplaced}, so the default retention would delete records of ${name}; pass settings in config, as in { config: { 'retention.ms': -1 } }, or config: {} for the defaults`,
+  );
+  if (!ifNotExists) throw refusal;
+  await requireExisting(link, name, refusal);
+}
+
+/** Returns the unknown option that asks for compaction or a long retention in the place of `config`. */
+function misplacedRetention(options: TopicOptions): string | undefined {
+  if (options.config !== undefined) return undefined;
+  const keepsRecords = ([key, value]: readonly [string, unknown]): boolean =>
+    /^cleanup.?policy$/i.test(key)
+      ? value === 'compact'
+      : /^retention(.?ms)?$/i.test(key) && (Number(value) < 0 || Number(value) > defaultRetentionMs);
+  // kafkajs lists settings as `configEntries: [{ name, value }]`.
+  const settingsIn = (value: unknown): [string, unknown][] =>
+    Array.isArray(value) ? value.map((entry) => [entry?.name, entry?.value]) : Object.entries(value ?? {});
+  return Object.entries(options).find((option) => [option, ...settingsIn(option[1])].some(keepsRecords))?.[0];
+}
+
+async function createOrAdopt(link: ClusterLink, topic: NewTopic, ifNotExists: boolean): Promise<void> {
+  const { name } = topic;
   const attempt = creationAttempt([topic], optionsOf(link));
   let deletedId: string | undefined;
   try {
     await change(link, `create the topic ${name}`, attempt);
     deletedId = attempt.earlierIdOf(name);
   } catch (thrown) {
-    if (!ifNotExists) throw thrown;
-    if (kafkaErrorOf(thrown) !== 'TOPIC_ALREADY_EXISTS') await requireExisting(link, name, thrown);
+    const exists = kafkaErrorOf(thrown) === 'TOPIC_ALREADY_EXISTS';
+    if (exists && (await adoptTopic(link, topic, ifNotExists))) return;
+    // A broker checks the Create permission first, which an existing topic does not need.
+    const isDenied = thrown instanceof ClientError && thrown.code === 'CLIENT_DENIED';
+    if (!ifNotExists || !(exists || isDenied)) throw thrown;
+    if (isDenied) await requireExisting(link, name, thrown);
   }
   await refreshCached(link, [name]);
   if (deletedId !== undefined) await awaitRemoval(link, name, deletedId);
@@ -76,9 +107,7 @@ export async function createTopic(
   await link.topic(name, { newTopicMs: link.settings.requestTimeoutMs });
 }
 
-/** A broker checks the Create permission first, which an existing topic does not need. */
 async function requireExisting(link: ClusterLink, name: string, refusal: unknown): Promise<void> {
-  if (!(refusal instanceof ClientError) || refusal.code !== 'CLIENT_DENIED') throw refusal;
   await refreshCached(link, [name]);
   await link.topic(name, { newTopicMs: 0 }).catch(() => Promise.reject(refusal));
 }

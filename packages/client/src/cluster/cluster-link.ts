@@ -13,6 +13,7 @@ import { type ConnectionId, Connections, closedError } from './connections.ts';
 import { Coordinators, type CoordinatorType, lookUpCoordinator } from './coordinators.ts';
 import { MetadataAge } from './metadata-age.ts';
 import { MetadataLoader } from './metadata-loader.ts';
+import { ProvisionalTopics } from './provisional-topics.ts';
 import { defaultNewTopicMs, type RetryOptions, retryUntilDeadline } from './retry-deadline.ts';
 import { withoutStaleIds } from './stale-topic-ids.ts';
 import { watchSilence } from './watch-silence.ts';
@@ -58,6 +59,7 @@ export class ClusterLink {
   readonly view: ClusterView = new ClusterView();
   readonly telemetry: Telemetry;
   readonly metadataAge: MetadataAge;
+  readonly provisionalTopics: ProvisionalTopics = new ProvisionalTopics();
   topicCreator: TopicCreator | undefined;
   /** Whether `timeoutMs` also ends a running attempt. In kafkajs, only the request timeout does. */
   endsAttempts = true;
@@ -66,7 +68,6 @@ export class ClusterLink {
   readonly #connections: Connections;
   readonly #coordinators = new Coordinators();
   readonly #metadata: MetadataLoader;
-  readonly #createdOnDemand = new Set<string>();
   #hasContact = false;
 
   constructor(bootstrap: readonly SocketAddress[], settings: ClientSettings, ports: ClientPorts) {
@@ -247,10 +248,8 @@ export class ClusterLink {
     const what = `find the topic ${name}`;
     let missingSinceMs: number | undefined;
     const load = async (): Promise<TopicView> => {
-      if (this.#createdOnDemand.has(name)) this.#metadata.want(name, true);
       await this.refresh(mayCreate ? [name] : []);
       const topic = existing();
-      if (topic !== undefined) this.#createdOnDemand.delete(name);
       if (topic?.partitions[partition] !== undefined) return topic;
       const error = protocolError(`cannot ${what}`, this.view.errorOf(name) || errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
       if (error.code !== 'CLIENT_TOPIC_MISSING') throw error;
@@ -276,11 +275,6 @@ export class ClusterLink {
     await this.refresh(mayCreate ? names : []);
   }
 
-  /** Lets a broker auto-create a topic for the first caller of {@link topic}, even for one that only reads. */
-  createOnDemand(name: string): void {
-    this.#createdOnDemand.add(name);
-  }
-
   /** Replaces the addresses that are tried when no known broker responds. */
   replaceBootstrap(addresses: readonly SocketAddress[]): void {
     this.#bootstrap = addresses;
@@ -288,7 +282,7 @@ export class ClusterLink {
 
   /** Called after a topic was deleted. */
   forgetTopic(name: string): void {
-    this.#createdOnDemand.delete(name);
+    this.provisionalTopics.delete(name);
     this.#metadata.drop(name);
     this.view.forget(name);
     this.topicCreator?.forget(name);

@@ -63,7 +63,10 @@ export class Outage {
     const problem = this.#isLogged ? undefined : this.problem;
     if (problem === undefined || problem.durationMs < warnAfterMs) return;
     this.#isLogged = true;
-    logger.warn({ err: error, durationMs: problem.durationMs }, `${problem.message}; still retrying`);
+    logger.warn(
+      { code: 'SB_CLUSTER_UNAVAILABLE', err: error, durationMs: problem.durationMs },
+      `${problem.message}; still retrying`,
+    );
   }
 
   /** Ends it without a success, because the request is no longer retried. */

@@ -309,7 +309,10 @@ export class BrokerConnection {
       this.#reauthentication = this.#authenticate()
         .catch((thrown) => {
           reportIfProgrammingError(thrown);
-          this.#ports.logger.warn({ broker: this.address, err: thrown }, 're-authentication failed');
+          this.#ports.logger.warn(
+            { code: 'SB_REAUTHENTICATION_FAILED', broker: this.address, err: thrown },
+            're-authentication failed',
+          );
           this.close();
         })
         .finally(() => {

@@ -73,7 +73,7 @@ function define<Options extends RetryPolicy & { readonly from?: ReadFrom | undef
     const options = read(given);
     const { from: start, deadLetterTopic, maxAttempts } = options;
     if (maxAttempts !== undefined && deadLetterTopic === undefined)
-      warnOnce(`maxAttempts of ${method} has no effect without a deadLetterTopic`);
+      warnOnce(`maxAttempts of ${method} has no effect without a deadLetterTopic`, 'SB_OPTION_WITHOUT_EFFECT');
     return {
       ...options,
       ...(isObject(start) && { from: start instanceof Date ? new Date(start) : { ...start } }),

@@ -3,7 +3,7 @@ import type { GroupReadOptions } from '../consumer/group/group-options.ts';
 import type { ReadOptions } from '../consumer/read/read-options.ts';
 import type { RecordFrom, RecordOf } from '../consumer/read/received-record.ts';
 import type { LiveTable, Table, TableOptions } from '../consumer/table/table.ts';
-import type { ConsumerHandle, WorkHandle } from '../handlers/consumer-handle.ts';
+import type { ConsumerHandle, ExactConsumerHandle, ExactWorkHandle, WorkHandle } from '../handlers/consumer-handle.ts';
 import type { BatchOptions, RunOptions, TransactionalRunOptions } from '../handlers/group/run-options.ts';
 import type { WorkOptions } from '../handlers/share/work-options.ts';
 import type { JobTransaction, Transaction } from '../producer/transactions/transactional-producer.ts';
@@ -60,16 +60,16 @@ export interface Consuming {
    * @param topics - a topic, a pattern, or an array of them. Names and patterns give raw bytes
    * @returns a promise that rejects with a `ClientError` when reading cannot continue, and is also a handle
    */
-  run<Key extends AnyCodec, Value extends AnyCodec>(
+  run<Key extends AnyCodec, Value extends AnyCodec, Use extends string = 'call'>(
     topic: Topic<Key, Value>,
     options: RunOptions,
     handler: (record: RecordOf<Key, Value>, attempt: Attempt) => unknown,
-  ): ConsumerHandle;
-  run<Selector extends TopicSelector>(
+  ): Passed<Use, ConsumerHandle, ExactConsumerHandle>;
+  run<Selector extends TopicSelector, Use extends string = 'call'>(
     topics: Selector | readonly Selector[],
     options: RunOptions,
     handler: (record: RecordFrom<Selector>, attempt: Attempt) => unknown,
-  ): ConsumerHandle;
+  ): Passed<Use, ConsumerHandle, ExactConsumerHandle>;
   /**
    * Like {@link run}, with many records for each call of the handler. They are committed after it has returned. The
    * records of a partition keep their order, within a batch and across batches.
@@ -81,11 +81,11 @@ export interface Consuming {
    * A failing batch blocks its partitions, which are retried separately. After the last attempt it is bisected, so that
    * only records that fail on their own become dead letters.
    */
-  runBatches<Selector extends TopicSelector>(
+  runBatches<Selector extends TopicSelector, Use extends string = 'call'>(
     topics: Selector | readonly Selector[],
     options: BatchOptions,
     handler: (records: RecordFrom<Selector>[], attempt: Attempt) => unknown,
-  ): ConsumerHandle;
+  ): Passed<Use, ConsumerHandle, ExactConsumerHandle>;
   /**
    * Like {@link run}, and writes the handler's results exactly once: the records that it sends and the offset of the
    * input record are committed in one transaction. If the handler throws, the records of the transaction are
@@ -111,7 +111,7 @@ export interface Consuming {
       transaction: Passed<Use, Transaction, JobTransaction>,
       attempt: Attempt,
     ) => unknown,
-  ): ConsumerHandle;
+  ): Passed<Use, ConsumerHandle, ExactConsumerHandle>;
   runInTransactions<Selector extends TopicSelector, Use extends string = 'call'>(
     id: string,
     topics: Selector | readonly Selector[],
@@ -121,7 +121,7 @@ export interface Consuming {
       transaction: Passed<Use, Transaction, JobTransaction>,
       attempt: Attempt,
     ) => unknown,
-  ): ConsumerHandle;
+  ): Passed<Use, ConsumerHandle, ExactConsumerHandle>;
   /**
    * Like {@link run}, in a share group (KIP-932): each record is given to one worker, whatever its partition, and in no
    * particular order.
@@ -150,11 +150,11 @@ export interface Consuming {
    *   record for its remaining `maxAttempts`: the record occupies a handler during its backoff, and becomes a dead
    *   letter early at `close`.
    */
-  work<Selector extends string | Topic<AnyCodec, AnyCodec>>(
+  work<Selector extends string | Topic<AnyCodec, AnyCodec>, Use extends string = 'call'>(
     topics: Selector | readonly Selector[],
     options: WorkOptions,
     handler: (record: RecordFrom<Selector>, attempt: Attempt) => unknown,
-  ): WorkHandle;
+  ): Passed<Use, WorkHandle, ExactWorkHandle>;
   /**
    * Loads the latest value of each key of a topic, usually a compacted one. Resolves when it has read to the end; the
    * table then stays current until it or the client is closed, or `signal` is aborted. It first waits up to `timeoutMs` for

@@ -10,7 +10,12 @@ import type { RecordOf } from '../consumer/read/received-record.ts';
 import { RecordIterator, type RecordSource } from '../consumer/read/record-iterator.ts';
 import type { LiveTable, TableOptions } from '../consumer/table/table.ts';
 import { TopicTable } from '../consumer/table/topic-table.ts';
-import { type ConsumerHandle, type Consumption, failedHandle, startConsumption } from '../handlers/consumer-handle.ts';
+import {
+  type Consumption,
+  type ExactConsumerHandle,
+  failedHandle,
+  startConsumption,
+} from '../handlers/consumer-handle.ts';
 import type { SendRecord } from '../handlers/dead-letter.ts';
 import { BatchWorker } from '../handlers/group/batch-worker.ts';
 import { GroupConsumption, type GroupRun } from '../handlers/group/group-consumption.ts';
@@ -78,7 +83,10 @@ export class Readings {
       this.#requireOpen();
       const options = readLoopOptions(given);
       if (options.until !== undefined)
-        warnOnce('read ignores until: a member of a group does not stop at the end, only a read without a group does');
+        warnOnce(
+          'read ignores until: a member of a group does not stop at the end, only a read without a group does',
+          'SB_OPTION_WITHOUT_EFFECT',
+        );
       const consumer = new GroupConsumer(this.#link, new Subscription(topics), options);
       return this.#iterate(new GroupReading(this.#link, consumer), consumer, true, () => this.#register(consumer));
     }
@@ -101,12 +109,12 @@ export class Readings {
     );
   }
 
-  run(topics: Topics, given: RunOptions, handler: GroupHandler): ConsumerHandle {
+  run(topics: Topics, given: RunOptions, handler: GroupHandler): ExactConsumerHandle {
     const create = this.#inGroup(topics, (runner: Runner<RunOptions>, own) => new KeyedWorker(runner, own, handler));
     return this.start('run', () => readRunOptions(given), handler, create);
   }
 
-  runBatches(topics: Topics, given: BatchOptions, handler: GroupHandler): ConsumerHandle {
+  runBatches(topics: Topics, given: BatchOptions, handler: GroupHandler): ExactConsumerHandle {
     const create = this.#inGroup(topics, (runner: Runner<BatchOptions>, own) => new BatchWorker(runner, own, handler));
     return this.start('runBatches', () => readBatchOptions(given), handler, create);
   }
@@ -116,7 +124,7 @@ export class Readings {
     topics: Topics,
     given: TransactionalRunOptions,
     handler: TransactionalHandler,
-  ): ConsumerHandle {
+  ): ExactConsumerHandle {
     const readOptions = (): TransactionalRunOptions & GroupConsumerOptions => {
       checkTransactionalId(id);
       return { ...readTransactionalOptions(given), isTransactional: true };
@@ -133,7 +141,7 @@ export class Readings {
     return this.start('runInTransactions', readOptions, handler, this.#inGroup(topics, createWorker));
   }
 
-  work(topics: Topics, given: WorkOptions, handler: Handler): ConsumerHandle {
+  work(topics: Topics, given: WorkOptions, handler: Handler): ExactConsumerHandle {
     return this.start(
       'work',
       () => readWorkOptions(given),
@@ -216,7 +224,7 @@ export class Readings {
     readOptions: () => Options,
     handler: unknown,
     create: (runner: Runner<Options>) => Consumption,
-  ): ConsumerHandle {
+  ): ExactConsumerHandle {
     try {
       const options = readOptions();
       checkHandler(`the handler of ${method}`, handler);

@@ -1,4 +1,4 @@
-import { is, warnOnce } from '@streambus/runtime';
+import { is, upgradeNotice } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { ConsumerProblem } from '../cluster/outage.ts';
 import type { PartitionSelector } from '../consumer/group/core/paused-partitions.ts';
@@ -8,7 +8,7 @@ import { type Abandoned, toCloseError } from '../support/closing/close-error.ts'
 import { isCalledByWork } from '../support/closing/current-work.ts';
 import { type CloseOptions, Deadline } from '../support/closing/deadline.ts';
 import { invalid } from '../support/errors/client-error.ts';
-import type { AlwaysPresent, LenientPromise } from '../support/lenient-types.ts';
+import type { AlwaysPresent, LenientPromise, Passed } from '../support/lenient-types.ts';
 import { onAbort } from '../support/options/on-abort.ts';
 import { check } from '../support/options/schemas.ts';
 import { warn } from '../support/options/warn.ts';
@@ -50,6 +50,12 @@ export interface ConsumerStatus {
   readonly isHealthy?: AlwaysPresent<boolean>;
 }
 
+/** The {@link ConsumerStatus} that `status` returns. */
+export interface ExactConsumerStatus extends ConsumerStatus {
+  readonly problem: ConsumerProblem | undefined;
+  readonly isHealthy: boolean;
+}
+
 /** A failover takes less time than this. */
 const unhealthyAfterMs = 30_000;
 
@@ -60,7 +66,7 @@ export interface RunningWorker extends AsyncDisposable {
    * of its `signal`, or with `closeRejectsHandles` of `connect`.
    */
   readonly done: Promise<void>;
-  status(): ConsumerStatus;
+  status<Use extends string = 'call'>(): Passed<Use, ConsumerStatus, ExactConsumerStatus>;
   /** Takes no further records until {@link resume}. The consumer stays in its group. */
   pause(): void;
   resume(): void;
@@ -113,6 +119,33 @@ export interface ConsumerHandle extends RunningConsumer, Promise<void> {
   readonly ready: LenientPromise<RunningConsumer>;
 }
 
+/** The {@link RunningWorker} that the client provides. */
+export interface ExactRunningWorker extends RunningWorker {
+  readonly setConcurrency: (concurrency: number) => void;
+}
+
+/** The {@link WorkHandle} that `work` returns. */
+export interface ExactWorkHandle extends ExactRunningWorker, Promise<void> {
+  /** Resolves when the consumer has joined its group. Rejects if it ends before that. */
+  readonly ready: LenientPromise<ExactRunningWorker>;
+}
+
+/** The {@link RunningConsumer} that the client provides. */
+export interface ExactRunningConsumer extends RunningConsumer {
+  readonly setConcurrency: (concurrency: number) => void;
+}
+
+/** The {@link ConsumerHandle} that `run`, `runBatches` and `runInTransactions` return. */
+export interface ExactConsumerHandle extends ExactRunningConsumer, Promise<void> {
+  /** Resolves when the consumer has joined its group. Rejects if it ends before that. */
+  readonly ready: LenientPromise<ExactRunningConsumer>;
+}
+
+export interface HandleMethods
+  extends Pick<ExactRunningConsumer, 'pause' | 'resume' | 'seek' | 'setConcurrency' | 'close'> {
+  status(): ExactConsumerStatus;
+}
+
 /** The consumer behind a handle. */
 export interface Consumption extends Closable {
   readonly runner: Runner;
@@ -132,7 +165,7 @@ export function startConsumption(
   consumption: Consumption,
   signal: AbortSignal | undefined,
   onEnd: () => void,
-): ConsumerHandle {
+): ExactConsumerHandle {
   const { runner } = consumption;
   let failure: { readonly thrown: unknown } | undefined;
   const checked = runner.checkDeadLetterTopic();
@@ -176,27 +209,31 @@ export function startConsumption(
 }
 
 function warnOfResolvedHandle(group: string): void {
-  warnOnce(
+  upgradeNotice(
     `the handle of a consumer of the group ${group} resolves although close abandoned its work; set closeRejectsHandles of connect to true to reject it, or to false to resolve it without this warning`,
+    'SB_CLOSE_REJECTS_HANDLES',
   );
 }
 
-function statusOf(consumption: Consumption): ConsumerStatus {
+function statusOf(consumption: Consumption): ExactConsumerStatus {
   const { runner } = consumption;
   const { problems, ...status } = consumption.status();
   const present = status.state === 'closed' ? [] : [...problems, runner.problem].filter((each) => each !== undefined);
   const lastError = present.find(({ type }) => type === 'cluster')?.error ?? runner.lastError;
   const [problem] = present.toSorted((one, other) => other.durationMs - one.durationMs);
-  const isMember = status.state === 'running' || status.state === 'disconnected';
-  return { ...status, lastError, problem, isHealthy: isMember && (problem?.durationMs ?? 0) < unhealthyAfterMs };
+  return { ...status, lastError, problem, isHealthy: isHealthy(status.state, problem) };
 }
 
-function failedStatus(lastError: unknown): ConsumerStatus {
+export function isHealthy(state: ConsumerState, problem: ConsumerProblem | undefined): boolean {
+  return (state === 'running' || state === 'disconnected') && (problem?.durationMs ?? 0) < unhealthyAfterMs;
+}
+
+function failedStatus(lastError: unknown): ExactConsumerStatus {
   return { state: 'failed', partitions: [], lag: undefined, lastError, problem: undefined, isHealthy: false };
 }
 
 /** The handle of a consumer that could not be created. It rejects, as any other async function would. */
-export function failedHandle(thrown: unknown): ConsumerHandle {
+export function failedHandle(thrown: unknown): ExactConsumerHandle {
   const fail = (): never => {
     throw thrown;
   };
@@ -231,14 +268,14 @@ export async function closeWithin(
   else await closed;
 }
 
-function toHandle(
+export function toHandle(
   done: Promise<void>,
   getReady: () => Promise<unknown>,
-  methods: Pick<RunningConsumer, 'status' | 'pause' | 'resume' | 'seek' | 'setConcurrency' | 'close'>,
-): ConsumerHandle {
-  const running: RunningConsumer = { ...methods, done, [Symbol.asyncDispose]: () => methods.close() };
-  let ready: Promise<RunningConsumer> | undefined;
-  const get = (): Promise<RunningConsumer> => {
+  methods: HandleMethods,
+): ExactConsumerHandle {
+  const running: ExactRunningConsumer = { ...methods, done, [Symbol.asyncDispose]: () => methods.close() };
+  let ready: Promise<ExactRunningConsumer> | undefined;
+  const get = (): Promise<ExactRunningConsumer> => {
     ready ??= getReady().then(
       () => running,
       (thrown: unknown) => {
@@ -249,5 +286,5 @@ function toHandle(
     );
     return ready;
   };
-  return Object.defineProperty(Object.assign(done, running), 'ready', { get }) as ConsumerHandle;
+  return Object.defineProperty(Object.assign(done, running), 'ready', { get }) as ExactConsumerHandle;
 }

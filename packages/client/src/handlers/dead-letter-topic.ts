@@ -6,32 +6,44 @@ import { ClientError } from '../support/errors/client-error.ts';
 import { protocolError } from '../support/errors/protocol-error.ts';
 import { warnOrRefuse } from '../support/options/strict.ts';
 
-/** Lets a broker create the topic. @throws ClientError if it stays missing, or the user may not see it */
-export async function requireDeadLetterTopic(link: ClusterLink, name: string, signal: AbortSignal): Promise<void> {
-  await link.topic(name, { mayCreate: true, timeoutMs: Infinity, signal }).catch((thrown: unknown) => {
-    if (!(thrown instanceof ClientError)) throw thrown;
-    if (!isAboutTopic(thrown)) return;
-    const hint = thrown.code === 'CLIENT_DENIED' ? '' : '; create it, or set auto.create.topics.enable on the brokers';
-    throw new ClientError(thrown.code, `cannot use the deadLetterTopic: ${thrown.message}${hint}`, { cause: thrown });
-  });
-}
-
-/** Creates nothing, because the application may be about to create the topic with its own settings. Never rejects. */
-export async function warnOfDeadLetterTopic(link: ClusterLink, name: string, signal: AbortSignal): Promise<void> {
-  link.createOnDemand(name);
+/**
+ * Lets a broker create a missing topic, so that other clients can read it before a record fails.
+ *
+ * @throws ClientError with the option `strict`, if the topic stays missing or the user may not see it
+ */
+export async function prepareDeadLetterTopic(link: ClusterLink, name: string, signal: AbortSignal): Promise<void> {
+  const { provisionalTopics, settings } = link;
+  const options = { timeoutMs: Infinity, signal };
   const request = { topics: [{ name }], allowAutoTopicCreation: false };
+  // The creation may end during the lookup, whose response is then outdated.
+  await provisionalTopics.creationOf(name)?.catch(fallbackTo(undefined));
   const response = await link
-    .retry(`find the topic ${name}`, () => link.callAnyBroker(apis.metadata, request), { timeoutMs: Infinity, signal })
+    .retry(`find the topic ${name}`, () => link.callAnyBroker(apis.metadata, request), options)
     .catch((thrown: unknown) => void reportIfProgrammingError(thrown));
   const errorCode = response?.topics[0]?.errorCode;
   if (!errorCode) return;
-  const error = protocolError(`cannot use the deadLetterTopic ${name}`, errorCode);
-  if (!isAboutTopic(error)) return;
-  const message =
-    error.code === 'CLIENT_DENIED'
-      ? error.message
-      : `the deadLetterTopic ${name} does not exist; create it before a record fails, unless brokers create topics automatically`;
-  warnOrRefuse(link.settings, new ClientError(error.code, message));
+  const error = protocolError(`the topic ${name} is not available`, errorCode);
+  if (error.code !== 'CLIENT_TOPIC_MISSING') return report(link, name, error);
+  const creation = provisionalTopics.creationOf(name);
+  if (creation !== undefined && (await creation.then(() => true, fallbackTo(false)))) return;
+  if (!settings.autoCreateTopics && !settings.strict) return report(link, name, error);
+  const found = link.topic(name, { ...options, mayCreate: true });
+  if (settings.autoCreateTopics) provisionalTopics.add(name, found.catch(fallbackTo(undefined)));
+  const reported = found.catch((thrown: unknown) => report(link, name, thrown));
+  // It takes seconds to be sure that brokers do not create the topic, so only a strict client waits for that.
+  await (settings.strict ? reported : Promise.race([reported, link.refresh().catch(fallbackTo(undefined))]));
+}
+
+/** Ignores failures that are not about the topic, which the consumer's source handles. */
+function report({ settings }: ClusterLink, name: string, thrown: unknown): void {
+  reportIfProgrammingError(thrown);
+  if (!(thrown instanceof ClientError)) return;
+  const error = (message: string): ClientError => new ClientError(thrown.code, message, { cause: thrown });
+  if (thrown.code === 'CLIENT_DENIED')
+    warnOrRefuse(settings, error(`cannot use the deadLetterTopic: ${thrown.message}`), 'SB_DEAD_LETTER_TOPIC_DENIED');
+  if (thrown.code !== 'CLIENT_TOPIC_MISSING') return;
+  const message = `cannot use the deadLetterTopic: the topic ${name} does not exist; create it, or set auto.create.topics.enable on the brokers`;
+  warnOrRefuse(settings, error(message), 'SB_DEAD_LETTER_TOPIC_MISSING');
 }
 
 /** The dead-letter topics whose settings each client has asked for. */
@@ -47,10 +59,6 @@ export async function warnIfCompacted(link: ClusterLink, name: string): Promise<
   if (response?.results[0]?.configs[0]?.value?.includes('compact'))
     warnOnce(
       `the deadLetterTopic ${name} is compacted, so it keeps only the last dead letter of each key; set its cleanup.policy to delete`,
+      'SB_DEAD_LETTER_TOPIC_COMPACTED',
     );
-}
-
-/** The consumer's source handles other failures. */
-function isAboutTopic({ code }: ClientError): boolean {
-  return code === 'CLIENT_TOPIC_MISSING' || code === 'CLIENT_DENIED';
 }

@@ -9,8 +9,9 @@ export interface RetryPolicy {
    * The topic for records whose handler threw `maxAttempts` times, or threw a `NonRetryableError`. They are copied as
    * bytes, without its codecs. Default: none.
    *
-   * A topic that is missing at the start causes a warning. If brokers create topics automatically, it is created when
-   * this client first writes or reads it. With `strict` of `connect`, it is created at the start, or the consumer fails.
+   * If brokers create topics automatically, a missing topic is created at the start. While it is empty, `createTopic` of
+   * the same client still applies its options. A topic that stays missing causes a warning, or with `strict` of
+   * `connect` fails the consumer.
    *
    * A dead letter is compressed, by default with gzip. It has the headers of its record, and `__dlq.errors.topic`,
    * `.partition`, `.offset`, `.group`, `.delivery.count` and `.message`. If it is too large, the value is left out, and

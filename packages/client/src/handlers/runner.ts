@@ -11,7 +11,7 @@ import { maxTimerMs } from '../support/max-timer.ts';
 import { awaitEach, isThenable, withinDeadline } from '../support/options/callbacks.ts';
 import { warnAndLog } from '../support/options/warn.ts';
 import { type SendRecord, sendDeadLetter, toTarget } from './dead-letter.ts';
-import { requireDeadLetterTopic, warnOfDeadLetterTopic } from './dead-letter-topic.ts';
+import { prepareDeadLetterTopic } from './dead-letter-topic.ts';
 import type { HandlerOptions } from './handler-options.ts';
 import { PendingCallbacks } from './pending-callbacks.ts';
 import { Slots } from './slots.ts';
@@ -76,16 +76,12 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
     return { type: 'handler', message: `${nameOf(oldest.subject)} has not finished`, durationMs, error: undefined };
   }
 
-  /**
-   * Otherwise, the first dead letter would reveal a missing topic, and block its partition. Only a `strict` client waits
-   * for the result. @throws ClientError
-   */
+  /** Otherwise, the first dead letter would reveal a missing topic, and block its partition. @throws ClientError */
   async checkDeadLetterTopic(): Promise<void> {
     const { deadLetterTopic: topic } = this.options;
     if (topic === undefined) return;
     const name = typeof topic === 'string' ? topic : topic.name;
-    if (this.link.settings.strict) await requireDeadLetterTopic(this.link, name, this.#ended.signal);
-    else void warnOfDeadLetterTopic(this.link, name, this.#ended.signal);
+    await prepareDeadLetterTopic(this.link, name, this.#ended.signal);
   }
 
   /** Called when the consumer has ended. Abandoned handlers must not keep the process alive by their timeouts. */
@@ -121,6 +117,7 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
       if (error instanceof RetryAfter && error.hold !== undefined && !('queue' in subject))
         warnOnce(
           `${this.#method} ignores hold of RetryAfter; only the jobs of cluster.queue can hold a key or a queue`,
+          'SB_OPTION_WITHOUT_EFFECT',
         );
       throw error;
     } finally {

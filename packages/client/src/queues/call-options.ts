@@ -12,7 +12,7 @@ type Settings = Pick<ClientSettings, 'strict'>;
 /** Returns the signal among the last arguments of a call. Anything else there is reported, since it has no effect. */
 export function signalIn(settings: Settings, method: string, extra: readonly unknown[]): AbortSignal | undefined {
   const [options, ...rest] = withoutIteration(extra);
-  const report = (message: string): void => warnOrRefuse(settings, invalid(message));
+  const report = (message: string): void => warnOrRefuse(settings, invalid(message), 'SB_IGNORED_ARGUMENT');
   if (rest.some((each) => each !== undefined)) report(`${method} of a queue takes no argument after its options`);
   if (options === undefined) return undefined;
   if (!is.object[0](options) || is.signal[0](options)) {
@@ -31,16 +31,17 @@ export function signalIn(settings: Settings, method: string, extra: readonly unk
 export function reportExtra(settings: Settings, extra: readonly unknown[], rule: string): void {
   const ignored = withoutIteration(extra);
   for (const each of ignored) refuseKey(rule, each);
-  if (ignored.some((each) => each !== undefined)) warnOrRefuse(settings, invalid(rule));
+  if (ignored.some((each) => each !== undefined)) warnOrRefuse(settings, invalid(rule), 'SB_IGNORED_ARGUMENT');
 }
 
 /** Returns the options among the arguments of `retryFailed`, and reports anything else. */
 export function retryOptionsIn(settings: Settings, extra: readonly unknown[]): RetryFailedOptions {
   const rule =
-    'retryFailed takes no argument but { includeSuperseded }, and retries all failed jobs; for one, call retry() on the job that get(id) returns';
+    'retryFailed takes no argument but the options { includeSuperseded }, and retries all failed jobs; for one, call retry() on the job that get(id) returns';
   const [options, ...rest] = extra;
   if (!isObject(options) || !('includeSuperseded' in options || isDeepStrictEqual(options, {}))) {
-    reportExtra(settings, extra, rule);
+    const [name] = isObject(options) && !Array.isArray(options) ? namesIn(options) : [];
+    reportExtra(settings, extra, name === undefined ? rule : `${rule}; it has no option ${name}`);
     return {};
   }
   const { includeSuperseded, ...others }: RetryFailedOptions = options;

@@ -15,7 +15,7 @@ import {
 import { describeQueue, setQueuePaused, setQueueRateLimit } from '../admin/operations/queues.ts';
 import type { AdminTransport } from '../admin/operations/transport.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import type { WorkHandle } from '../handlers/consumer-handle.ts';
+import type { ExactWorkHandle } from '../handlers/consumer-handle.ts';
 import { abortedError } from '../producer/topic-sender.ts';
 import { type PreparedJob, registerQueue } from '../producer/transactions/transactional-jobs.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
@@ -35,14 +35,14 @@ import type {
   AddedJob,
   AddOptions,
   BackoffOptions,
-  FailedJob,
+  ExactFailedJob,
+  ExactJobStatus,
+  ExactQueuedJob,
   JobCounts,
   JobOptions,
   JobPriority,
   JobState,
-  JobStatus,
   QueueCallOptions,
-  QueuedJob,
   QueueOptions,
   QueueSchedule,
   QueueStatus,
@@ -183,13 +183,13 @@ export class ClusterQueue implements QueueWithResults {
     return await this.#calls.callInOrder(id, 'promote', promoteNamedJob, signal);
   }
 
-  get(id: string, options?: QueueCallOptions): Promise<JobStatus | undefined>;
-  get(id: string): Promise<QueuedJob | undefined>;
-  async get(id: string, ...rest: unknown[]): Promise<JobStatus | undefined> {
+  get(id: string, options?: QueueCallOptions): Promise<ExactJobStatus | undefined>;
+  get(id: string): Promise<ExactQueuedJob | undefined>;
+  async get(id: string, ...rest: unknown[]): Promise<ExactJobStatus | undefined> {
     return await this.#get(id, this.#signalIn('get', rest));
   }
 
-  async #get(id: string, signal: AbortSignal | undefined): Promise<JobStatus | undefined> {
+  async #get(id: string, signal: AbortSignal | undefined): Promise<ExactJobStatus | undefined> {
     const stored = await this.#calls.callInOrder(id, 'get', getNamedJob, signal);
     return stored && this.#toJob(stored);
   }
@@ -211,7 +211,7 @@ export class ClusterQueue implements QueueWithResults {
     return await abortable(signal, `result of the queue ${this.name}`, 'rejected', poll);
   }
 
-  work(first: QueueWorkOptions | StartedJobHandler, second?: QueueWorkOptions | StartedJobHandler): WorkHandle {
+  work(first: QueueWorkOptions | StartedJobHandler, second?: QueueWorkOptions | StartedJobHandler): ExactWorkHandle {
     const parts = { queue: this.name, calls: this.#calls, data: this.#data, defaults: this.#defaults };
     return startWorker(this.#dependencies, parts, first, second);
   }
@@ -243,17 +243,21 @@ export class ClusterQueue implements QueueWithResults {
     return { counts, isPaused, rateLimit, ...(heldUntilMs ? { heldUntil: new Date(heldUntilMs) } : {}) };
   }
 
-  jobs(state: JobState, options?: QueueCallOptions): AsyncGenerator<QueuedJob, void, void>;
-  jobs(state: JobStatus['state'], options?: QueueCallOptions): AsyncGenerator<JobStatus, void, void>;
-  jobs(state: JobStatus['state'], ...rest: unknown[]): AsyncGenerator<JobStatus, void, void> {
+  jobs(state: JobState, options?: QueueCallOptions): AsyncGenerator<ExactQueuedJob, void, void>;
+  jobs(state: ExactJobStatus['state'], options?: QueueCallOptions): AsyncGenerator<ExactJobStatus, void, void>;
+  jobs(state: ExactJobStatus['state'], ...rest: unknown[]): AsyncGenerator<ExactJobStatus, void, void> {
     return this.#list('jobs', state, rest);
   }
 
-  failed(...rest: unknown[]): AsyncIterable<FailedJob> {
-    return this.#list('failed', 'failed', rest) as AsyncIterable<FailedJob>;
+  failed(...rest: unknown[]): AsyncIterable<ExactFailedJob> {
+    return this.#list('failed', 'failed', rest) as AsyncIterable<ExactFailedJob>;
   }
 
-  async *#list(method: string, state: JobStatus['state'], rest: unknown[]): AsyncGenerator<JobStatus, void, void> {
+  async *#list(
+    method: string,
+    state: ExactJobStatus['state'],
+    rest: unknown[],
+  ): AsyncGenerator<ExactJobStatus, void, void> {
     const signal = this.#signalIn(method, rest);
     // The broker copies old jobs of the other states to the end of the log, where a slow listing would meet them forever.
     const listed = state === 'active' ? undefined : new Set<string>();
@@ -286,7 +290,7 @@ export class ClusterQueue implements QueueWithResults {
     return changed;
   }
 
-  async clear(state: Exclude<JobStatus['state'], 'active'>, ...extra: unknown[]): Promise<number> {
+  async clear(state: Exclude<ExactJobStatus['state'], 'active'>, ...extra: unknown[]): Promise<number> {
     if (!clearableStates.includes(state))
       throw invalid(`the state to clear is ${showValue(state)}; it must be one of ${clearableStates.join(', ')}`);
     checkClearArguments(this.#dependencies.link.settings, state, extra);
@@ -315,7 +319,8 @@ export class ClusterQueue implements QueueWithResults {
     this.#reportExtra(extra, 'setRateLimit takes only a limit, which applies to the whole queue');
     check('the limit of setRateLimit', limit, [(value) => value !== undefined, '{ max, perMs }, or null']);
     const own = limit === null ? undefined : readRateLimit(limit);
-    const onProblem = (problem: ClientError): void => warnOrRefuse(this.#dependencies.link.settings, problem);
+    const onProblem = (problem: ClientError): void =>
+      warnOrRefuse(this.#dependencies.link.settings, problem, 'SB_LOW_RATE_LIMIT');
     await this.#calls.call('set the rate limit of', (transport) =>
       setQueueRateLimit(transport, this.name, own, onProblem),
     );
@@ -329,7 +334,7 @@ export class ClusterQueue implements QueueWithResults {
     reportExtra(this.#dependencies.link.settings, extra, rule);
   }
 
-  #toJob(stored: StoredJob): JobStatus | FailedJob {
+  #toJob(stored: StoredJob): ExactJobStatus | ExactFailedJob {
     const { ref, state, addedMs, failedMs } = stored;
     const job = statusOf(stored, this.name);
     if (state !== 'failed') return job;

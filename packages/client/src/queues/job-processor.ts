@@ -1,5 +1,5 @@
 import { jobHeaders, jobHolds, jobRef, jobRefHeader } from '@streambus/kafka';
-import { warnOnce } from '@streambus/runtime';
+import { upgradeNotice, wantsUpgradeNotices } from '@streambus/runtime';
 import { unsupportedJobFeature } from '../admin/operations/queues.ts';
 import { DecodedRecord } from '../consumer/read/received-record.ts';
 import type { Delivery } from '../consumer/share/delivery.ts';
@@ -24,7 +24,7 @@ import {
 import { encodeOutput } from './job-output.ts';
 import { ProgressAttempt } from './job-progress.ts';
 import { resultNotKept } from './job-status.ts';
-import type { Job, QueueWorkOptions, StartedJob, StartedJobHandler } from './queue.ts';
+import type { ExactQueueWorkOptions, StartedJob, StartedJobHandler } from './queue.ts';
 
 export interface JobProcessorDependencies {
   readonly runner: Runner;
@@ -32,7 +32,7 @@ export interface JobProcessorDependencies {
   readonly data: JobData;
   readonly retry: QueueRetryOptions;
   readonly handler: StartedJobHandler;
-  readonly onCompleted: QueueWorkOptions['onCompleted'];
+  readonly onCompleted: ExactQueueWorkOptions['onCompleted'];
   /** @returns undefined if the broker no longer has the job */
   readProgress(delivery: Delivery, signal: AbortSignal): Promise<{ readonly progress: unknown } | undefined>;
 }
@@ -56,6 +56,7 @@ export class JobProcessor implements Processor {
   readonly #dependencies: JobProcessorDependencies;
   readonly #host: ProcessorHost;
   readonly #topic: Topic;
+  readonly #wantsNotices = wantsUpgradeNotices();
 
   constructor(dependencies: JobProcessorDependencies, host: ProcessorHost) {
     this.#dependencies = dependencies;
@@ -141,7 +142,7 @@ export class JobProcessor implements Processor {
   }
 
   /** The work is done, so a result that cannot be kept must not make the job run again. */
-  #attachResult(delivery: Delivery, job: Job, result: unknown): void {
+  #attachResult(delivery: Delivery, job: StartedJob, result: unknown): void {
     try {
       delivery.acceptance = { output: encodeOutput('result', job, result) };
     } catch (cause) {
@@ -150,30 +151,31 @@ export class JobProcessor implements Processor {
     }
   }
 
-  #postpone(delivery: Delivery, job: Job, { delayMs, hold }: RetryAfter): void {
+  #postpone(delivery: Delivery, job: StartedJob, { delayMs, hold }: RetryAfter): void {
     // Without a delay the job would count as never started: it would stay first, and not count toward the rate limit.
     delivery.handBack(Math.max(1, Math.ceil(delayMs)), jobHolds[hold ?? 'none']);
     if (hold !== undefined && !delivery.from.leader.hasJobFeatures)
       this.#dependencies.runner.report(unsupportedJobFeature(job.queue, 'hold of RetryAfter'), job);
   }
 
-  #complete(delivery: Delivery, job: Job, result: unknown): void {
+  #complete(delivery: Delivery, job: StartedJob, result: unknown): void {
     const { onCompleted, runner } = this.#dependencies;
     if (onCompleted === undefined) delivery.complete();
     // The worker reports an acknowledgement that fails.
     else runner.callbacks.call('onCompleted', () => onCompleted(job, result), delivery.accept());
   }
 
-  #fail(delivery: Delivery, job: Job, thrown: unknown, isInvalid: boolean): void {
+  #fail(delivery: Delivery, job: StartedJob, thrown: unknown, isInvalid: boolean): void {
     const { retry, runner } = this.#dependencies;
     this.#host.worker.finish(delivery);
     // The handler of a lost job has probably only obeyed its signal.
     if (delivery.isLost) delivery.handBack();
     else if (thrown instanceof RetryAfter) this.#postpone(delivery, job, thrown);
     else {
-      if (dependsOnRetryScope(delivery, retry))
-        warnOnce(
+      if (this.#wantsNotices && dependsOnRetryScope(delivery, retry))
+        upgradeNotice(
           `jobs of ${job.queue} are retried with the attempts and backoff of the queue object that added them, not the worker's; set retryScope of cluster.queue to 'workers' for the worker's, or to 'jobs' to keep this`,
+          'SB_RETRY_SCOPE',
         );
       const isFinal = isInvalid || thrown instanceof NonRetryableError || job.attempt >= job.maxAttempts;
       delivery.fail(encodeFailure(thrown), isFinal ? undefined : backoffOf(delivery, retry, runner.link.ports.random));

@@ -1,5 +1,5 @@
 import { StreamBusError } from '@streambus/runtime';
-import type { JobStatus } from './queue.ts';
+import type { ExactJobStatus, JobStatus } from './queue.ts';
 
 /**
  * - `JOB_FAILED`: the job has failed for good.
@@ -13,7 +13,7 @@ export class JobResultError extends StreamBusError<JobResultErrorCode> {
   static override readonly classId: string = '@streambus/client/JobResultError';
   override readonly name = 'JobResultError';
   /** The job as `queue.result` has read it, if it exists. */
-  readonly job: JobStatus | undefined;
+  readonly job: ExactJobStatus | undefined;
 
   constructor(
     code: JobResultErrorCode,
@@ -21,6 +21,7 @@ export class JobResultError extends StreamBusError<JobResultErrorCode> {
     options: { readonly cause?: unknown; readonly job?: JobStatus | undefined } = {},
   ) {
     super(code, message, { cause: options.cause, outcome: 'rejected', retriable: false });
-    this.job = options.job;
+    // Only a test double can lack a member.
+    this.job = options.job as ExactJobStatus | undefined;
   }
 }

@@ -3,10 +3,10 @@ import type { StoredJob } from '../admin/operations/jobs.ts';
 import { parseLeniently } from './job-data.ts';
 import { lastHeader, scheduleOf, timesOf } from './job-headers.ts';
 import { JobResultError } from './job-result-error.ts';
-import type { JobStatus } from './queue.ts';
+import type { ExactJobStatus } from './queue.ts';
 
 /** Converts a job of the broker to the application's form. */
-export function statusOf(stored: StoredJob, queue: string): JobStatus {
+export function statusOf(stored: StoredJob, queue: string): ExactJobStatus {
   const { id, state, attempts, addedMs, dueMs, startedMs, completedMs, crashes, worker, workerProcess, hold } = stored;
   const priority = lastHeader(stored, jobHeaders.priority);
   const output = parseLeniently(stored.output ?? null);
@@ -41,7 +41,7 @@ export function statusOf(stored: StoredJob, queue: string): JobStatus {
 }
 
 /** Whether a job has its result. @throws JobResultError if it will never have one */
-export function hasResult(job: JobStatus | undefined, id: string, queue: string): boolean {
+export function hasResult(job: ExactJobStatus | undefined, id: string, queue: string): boolean {
   if (job === undefined) {
     const message = `the queue ${queue} has no job ${id}; a completed job is kept only if it was added with keepMs, and only for that long, or until a limit on completed jobs evicts it. For a job that is still in the outbox or in a transaction, set waitForJobMs`;
     throw new JobResultError('JOB_NOT_FOUND', message);

@@ -1,6 +1,6 @@
 import type { RetryFailedOptions } from '../admin/operations/jobs.ts';
 import type { Attempt } from '../consumer/attempt.ts';
-import type { WorkHandle } from '../handlers/consumer-handle.ts';
+import type { ExactWorkHandle, WorkHandle } from '../handlers/consumer-handle.ts';
 import type { HandlerOptions } from '../handlers/handler-options.ts';
 import type { AddOptions, BackoffOptions, JobOptions, JobPriority, JobRetryOptions } from '../records/job-options.ts';
 import type { StandardSchema } from '../records/topics/standard-schema.ts';
@@ -18,7 +18,7 @@ export interface QueueOptions<Input = unknown, Output = Input> extends JobRetryO
   /**
    * What `attempts` and `backoff` of queue objects apply to. `jobs`: the jobs that this object adds keep them on any
    * worker. `workers`: they apply only to this object's workers, which also ignore those of the object that added a job,
-   * unless that one says `jobs`. Default: `jobs`, with a warning if a worker would have retried a job differently.
+   * unless that one says `jobs`. Default: `jobs`.
    */
   readonly retryScope?: 'jobs' | 'workers' | undefined;
   /** For a queue that does not exist yet. Default 1. */
@@ -63,7 +63,7 @@ export interface JobTimes {
   readonly scheduledAt?: AlwaysPresent<Date>;
 }
 
-/** A job that a handler receives. One that a test builds needs no times. */
+/** A job as a test may build it, without times. Handlers receive a {@link StartedJob}, whose times are type-checked. */
 export interface Job<Data = unknown, Progress = unknown> extends JobTimes {
   readonly id: string;
   readonly queue: string;
@@ -127,6 +127,17 @@ export interface QueueWorkOptions<Data = unknown, Result = unknown> extends Pick
   readonly signal?: AbortSignal | undefined;
 }
 
+/** {@link QueueWorkOptions} whose callbacks receive a {@link StartedJob}. */
+export interface ExactQueueWorkOptions<Data = unknown, Result = unknown, Use extends string = 'call'>
+  extends Omit<QueueWorkOptions, 'onError' | 'onCompleted'> {
+  /** Receives the error of each failed attempt; see {@link QueueWorkOptions.onError}. */
+  readonly onError?:
+    | ((error: unknown, job: Passed<Use, Job<Data | undefined>, StartedJob<Data | undefined>>) => unknown)
+    | undefined;
+  /** Receives each completed job; see {@link QueueWorkOptions.onCompleted}. */
+  readonly onCompleted?: ((job: Passed<Use, Job<Data>, StartedJob<Data>>, result: Result) => unknown) | undefined;
+}
+
 /**
  * Runs a job. The job is done when the handler returns. If it throws, the job is retried after its backoff; with a
  * `NonRetryableError` it fails at once, and with `RetryAfter` it runs again later without using an attempt.
@@ -137,7 +148,7 @@ export type JobHandler<Data> = (job: Job<Data>, attempt: Attempt) => unknown;
 
 /** A {@link JobHandler} with all that a worker passes to it. If the job has `keepMs`, what it returns is the result. */
 export type StartedJobHandler<Data = unknown, Result = unknown, Progress = unknown, Use extends string = 'call'> = (
-  job: StartedJob<Data, Progress>,
+  job: Passed<Use, Job<Data, Progress>, StartedJob<Data, Progress>>,
   attempt: Passed<Use, Attempt, JobAttempt<Progress>>,
 ) => Result | PromiseLike<Result>;
 
@@ -213,6 +224,22 @@ export interface FailedJob<Data = unknown, Progress = unknown> extends QueuedJob
   retry(): Promise<'retried' | 'id-taken' | 'not-found'>;
   /** Removes the job. */
   delete(): Promise<'deleted' | 'not-found'>;
+}
+
+/** The {@link QueuedJob} that a queue returns. */
+export interface ExactQueuedJob<Data = unknown, Progress = unknown> extends QueuedJob<Data, Progress> {
+  readonly scheduledAt: Date;
+}
+
+/** The {@link JobStatus} that a queue returns. */
+export interface ExactJobStatus<Data = unknown, Result = unknown, Progress = unknown>
+  extends JobStatus<Data, Result, Progress> {
+  readonly scheduledAt: Date;
+}
+
+/** The {@link FailedJob} that a queue returns. */
+export interface ExactFailedJob<Data = unknown, Progress = unknown> extends FailedJob<Data, Progress> {
+  readonly scheduledAt: Date;
 }
 
 /** When a schedule adds its job. */
@@ -302,9 +329,14 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
   promote(id: string, options?: QueueCallOptions): Promise<'promoted' | 'not-found'>;
   promote(id: string): Promise<'promoted' | 'not-found'>;
   /** The latest job with this id, if it is unfinished, has failed, or has completed within its `keepMs`. */
-  get(id: string, options: QueueCallOptions | undefined): Promise<JobStatus<Input, Result, Progress> | undefined>;
+  get<Use extends string = 'call'>(
+    id: string,
+    options: QueueCallOptions | undefined,
+  ): Promise<Passed<Use, JobStatus<Input, Result, Progress>, ExactJobStatus<Input, Result, Progress>> | undefined>;
   /** The same, typed for a queue that keeps no completed jobs. */
-  get(id: string): Promise<QueuedJob<Input, Progress> | undefined>;
+  get<Use extends string = 'call'>(
+    id: string,
+  ): Promise<Passed<Use, QueuedJob<Input, Progress>, ExactQueuedJob<Input, Progress>> | undefined>;
   /** Waits for the result of a job. {@link QueueWithResults} has its types. */
   readonly result?: AlwaysPresent<QueueWithResults<Input, Output, Result, Progress>['result']>;
   /**
@@ -312,10 +344,12 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
    * awaiting the handle itself waits for its end.
    */
   work<Use extends string = 'call'>(
-    options: QueueWorkOptions<Output, Result>,
+    options: ExactQueueWorkOptions<Output, Result, Use>,
     handler: StartedJobHandler<Output, Result, Progress, Use>,
-  ): WorkHandle;
-  work<Use extends string = 'call'>(handler: StartedJobHandler<Output, Result, Progress, Use>): WorkHandle;
+  ): Passed<Use, WorkHandle, ExactWorkHandle>;
+  work<Use extends string = 'call'>(
+    handler: StartedJobHandler<Output, Result, Progress, Use>,
+  ): Passed<Use, WorkHandle, ExactWorkHandle>;
   /**
    * Creates or updates a schedule that adds a job. Safe to call at every start, from any number of processes. A
    * paused schedule stays paused. Its name in the cluster is `QUEUE/NAME`; replacing another topic's schedule of that
@@ -339,11 +373,23 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
   status(options?: QueueCallOptions): Promise<QueueStatus>;
   status(): Promise<QueueStatus>;
   /** Lists the jobs in a state. Jobs that change their state meanwhile may be missing; above 500,000, one may appear twice. */
-  jobs(state: JobState, options?: QueueCallOptions): AsyncIterable<QueuedJob<Input, Progress>>;
-  jobs(state: JobState | 'completed', options?: QueueCallOptions): AsyncIterable<JobStatus<Input, Result, Progress>>;
-  jobs(state: JobState): AsyncIterable<QueuedJob<Input, Progress>>;
-  failed(options?: QueueCallOptions): AsyncIterable<FailedJob<Input, Progress>>;
-  failed(): AsyncIterable<FailedJob<Input, Progress>>;
+  jobs<Use extends string = 'call'>(
+    state: JobState,
+    options?: QueueCallOptions,
+  ): AsyncIterable<Passed<Use, QueuedJob<Input, Progress>, ExactQueuedJob<Input, Progress>>>;
+  jobs<Use extends string = 'call'>(
+    state: JobState | 'completed',
+    options?: QueueCallOptions,
+  ): AsyncIterable<Passed<Use, JobStatus<Input, Result, Progress>, ExactJobStatus<Input, Result, Progress>>>;
+  jobs<Use extends string = 'call'>(
+    state: JobState,
+  ): AsyncIterable<Passed<Use, QueuedJob<Input, Progress>, ExactQueuedJob<Input, Progress>>>;
+  failed<Use extends string = 'call'>(
+    options?: QueueCallOptions,
+  ): AsyncIterable<Passed<Use, FailedJob<Input, Progress>, ExactFailedJob<Input, Progress>>>;
+  failed<Use extends string = 'call'>(): AsyncIterable<
+    Passed<Use, FailedJob<Input, Progress>, ExactFailedJob<Input, Progress>>
+  >;
   /**
    * Retries the failed jobs, except those whose id is taken, or was used by a later job that has run to its end. With
    * `includeSuperseded`, and below metadata level 16, it retries the last failure of each free id. It warns once if it skips any. @returns the number of retried jobs
@@ -366,9 +412,14 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
 export interface QueueWithResults<Input = unknown, Output = Input, Result = unknown, Progress = unknown>
   extends Queue<Input, Output, Result, Progress> {
   /** The latest job with this id, if it is unfinished, has failed, or has completed within its `keepMs`. */
-  get(id: string, options?: QueueCallOptions): Promise<JobStatus<Input, Result, Progress> | undefined>;
+  get<Use extends string = 'call'>(
+    id: string,
+    options?: QueueCallOptions,
+  ): Promise<Passed<Use, JobStatus<Input, Result, Progress>, ExactJobStatus<Input, Result, Progress>> | undefined>;
   /** Only makes this type a {@link Queue}. Calls take the signature above. */
-  get(id: string): Promise<QueuedJob<Input, Progress> | undefined>;
+  get<Use extends string = 'call'>(
+    id: string,
+  ): Promise<Passed<Use, QueuedJob<Input, Progress>, ExactQueuedJob<Input, Progress>> | undefined>;
   /**
    * Waits until the job with this id has completed, and resolves with what its handler returned. The job needs `keepMs`.
    * This polls, at intervals from 20 to 500 ms, so any process can call it, and it survives failovers. Only `signal`
@@ -379,12 +430,24 @@ export interface QueueWithResults<Input = unknown, Output = Input, Result = unkn
   result(id: string, options?: ResultOptions): Promise<Result>;
 }
 
-/** What `cluster.queue` returns. Without a type for results, a test double of a cluster needs only a {@link Queue}. */
-export type OpenedQueue<Input, Output, Result, Progress> = unknown extends Result
-  ? Queue<Input, Output, Result, Progress>
+/** The {@link Queue} that `cluster.queue` returns without `keepMs` and without a type for results. */
+export interface ExactQueue<Input = unknown, Output = Input, Result = unknown, Progress = unknown>
+  extends Queue<Input, Output, Result, Progress> {
+  /** Waits for the result of a job that was added with `keepMs`; see {@link QueueWithResults.result}. */
+  result(id: string, options?: ResultOptions): Promise<Result>;
+}
+
+/**
+ * What `cluster.queue` returns. A test double of a cluster needs only a {@link Queue}. `Use` works as in {@link Passed},
+ * but a conditional type lets TypeScript infer `Input` from the variable that takes the queue.
+ */
+export type OpenedQueue<Input, Output, Result, Progress, Use extends string> = unknown extends Result
+  ? string extends Use
+    ? Queue<Input, Output, Result, Progress>
+    : ExactQueue<Input, Output, Result, Progress>
   : QueueWithResults<Input, Output, Result, Progress>;
 
-/** What `cluster.queue` returns with `keepMs`. TypeScript checks a test double of a cluster with `any` for `Result`. */
-export type OpenedKeepingQueue<Input, Output, Result, Progress> = 0 extends 1 & Result
+/** What `cluster.queue` returns with `keepMs`. */
+export type OpenedKeepingQueue<Input, Output, Result, Progress, Use extends string> = string extends Use
   ? Queue<Input, Output, Result, Progress>
   : QueueWithResults<Input, Output, Result, Progress>;

@@ -2,7 +2,7 @@ import { isObject, untilAborted } from '@streambus/runtime';
 import { getJobAt } from '../admin/operations/jobs.ts';
 import type { AdminTransport } from '../admin/operations/transport.ts';
 import type { Delivery } from '../consumer/share/delivery.ts';
-import type { Consumption, WorkHandle } from '../handlers/consumer-handle.ts';
+import type { Consumption, ExactWorkHandle } from '../handlers/consumer-handle.ts';
 import type { Runner } from '../handlers/runner.ts';
 import { ShareConsumption } from '../handlers/share/share-consumption.ts';
 import { invalid } from '../support/errors/client-error.ts';
@@ -24,7 +24,7 @@ export interface ConsumerStarter {
     readOptions: () => WorkerOptions,
     handler: unknown,
     create: (runner: Runner<WorkerOptions>) => Consumption,
-  ): WorkHandle;
+  ): ExactWorkHandle;
 }
 
 export interface WorkedQueue {
@@ -40,7 +40,7 @@ export function startWorker(
   worked: WorkedQueue,
   first: QueueWorkOptions | StartedJobHandler,
   second: QueueWorkOptions | StartedJobHandler | undefined,
-): WorkHandle {
+): ExactWorkHandle {
   // The types put the options first, but JavaScript programs also pass them last.
   const isSwapped = typeof first === 'function' && second !== undefined;
   const given = typeof first === 'function' ? (isObject(second) ? (second as QueueWorkOptions) : {}) : first;
@@ -53,6 +53,7 @@ export function startWorker(
         invalid(
           `work takes the options first: call work(options, handler) of the queue ${queue}, not work(handler, options)`,
         ),
+        'SB_ARGUMENT_ORDER',
       );
     const own = readQueueWorkOptions(given);
     return { ...own, group: queue, handlerTimeoutMs: own.handlerTimeoutMs ?? own.timeoutMs };

@@ -47,7 +47,10 @@ export function checkFields(record: OutgoingRecord<unknown, unknown>): void {
     if (name === 'value' || name === 'key' || name === 'partition' || fields.includes(name) || 'offset' in record)
       continue;
     if (Reflect.get(record, name) !== undefined)
-      warnOnce(`a record has no field ${name}, so it is ignored; the fields are ${fields.join(', ')}`);
+      warnOnce(
+        `a record has no field ${name}, so it is ignored; the fields are ${fields.join(', ')}`,
+        'SB_UNKNOWN_RECORD_FIELD',
+      );
   }
 }
 
@@ -56,6 +59,7 @@ export function checkForwarded(topic: string, record: OutgoingRecord<unknown, un
   if ('topic' in record && record.topic !== topic && record.partition !== undefined && (record.key ?? null) !== null)
     warnOnce(
       `a record of ${record.topic} is sent to ${topic} with its partition number, whatever its key; add partition: undefined to partition it by key, or pass only the fields that you need`,
+      'SB_FORWARDED_PARTITION',
     );
 }
 

@@ -5,6 +5,8 @@
  * The type of a member that the client always sets, and that a test double may omit. TypeScript adds `undefined` to
  * every other type of an optional member, so that programs could not read it without a check.
  *
+ * It is not type-checked. What the client returns or passes has a subtype with the exact member. Add no further uses.
+ *
  * @typeParam _Type - the type of its value
  */
 export type AlwaysPresent<_Type> = any;

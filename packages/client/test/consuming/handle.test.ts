@@ -219,6 +219,7 @@ it('dead-letters a record that outlasts its transactions, and ignores the late e
 });
 
 it('names a dead letter that cannot be written as the problem', async () => {
+  collectWarnings();
   // A compacted topic refuses records without a key.
   const [cluster, deadLetterTopic] = [real.connect(), await real.topic(1, { 'cleanup.policy': 'compact' })];
   const options = { group: unique('g'), maxAttempts: 1, deadLetterTopic, onError: ignore };

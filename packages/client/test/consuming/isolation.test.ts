@@ -1,7 +1,14 @@
 import { defer } from '@streambus/runtime';
 import { expect, test } from 'vitest';
 import { createCrashingPorts } from '../support/crashing-client.ts';
-import { collectWarnings, forever, isExternal, unique, useRealCluster } from '../support/real-cluster.ts';
+import {
+  collectWarnings,
+  enableUpgradeNotices,
+  forever,
+  isExternal,
+  unique,
+  useRealCluster,
+} from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 /** Apache Kafka does not count crashes, and has no queues. */
@@ -17,6 +24,7 @@ it.each([
   const values = ['poison', ...'abcde'];
   const records = values.map((value, index) => ({ value, partition: index % 3 }));
   await Promise.all(groups.map((name, index) => real.connect().sendAll(name, records.slice(index))));
+  enableUpgradeNotices();
   const harmless = 2 * (values.length - 1);
   const group = unique('g');
   const done = new Set<string>();

@@ -1,7 +1,7 @@
 import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import type { Job } from '../../src/index.ts';
-import { collect, collectWarnings, unique, useRealCluster } from '../support/real-cluster.ts';
+import { collect, collectWarnings, enableUpgradeNotices, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 const hourMs = 3_600_000;
@@ -56,6 +56,7 @@ it.each([
   { producer: 'workers', worker: undefined, count: 4, isWarned: false },
   { producer: 'jobs', worker: 'workers', count: 3, isWarned: false },
 ] as const)('retries by the retryScope $producer of a producer and $worker of a worker', async (scopes) => {
+  enableUpgradeNotices();
   const warnings = collectWarnings();
   const [cluster, name] = [real.connect(), unique('jobs')];
   const retry = (count: number) => ({ attempts: count, backoff: { initialMs: count * hourMs } });
@@ -71,7 +72,16 @@ it.each([
   expect(warnings).toEqual(scopes.isWarned ? [expect.stringContaining('retryScope')] : []);
 });
 
+it('does not mention retryScope by default', async () => {
+  const [warnings, cluster, name] = [collectWarnings(), real.connect(), unique('jobs')];
+  await cluster.queue(name, { attempts: 1 }).add(0);
+  cluster.queue(name).work({ onError() {} }, fail);
+  await expect.poll(() => cluster.queue(name).counts()).toMatchObject({ failed: 1 });
+  expect(warnings).toEqual([]);
+});
+
 it('does not warn of retryScope for the options of add, or if both sides agree', async () => {
+  enableUpgradeNotices();
   const warnings = collectWarnings();
   const queue = real.connect().queue(unique('jobs'), { attempts: 1, backoff: { jitter: 1 / 3 } });
   await Promise.all([queue.add(0), queue.add(0, { attempts: 2, backoff: { initialMs: 0 } })]);

@@ -2,7 +2,14 @@ import { defer } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { CloseError, type ConnectOptions, json, NonRetryableError, topic } from '../../src/index.ts';
-import { collectWarnings, forever, isExternal, unique, useRealCluster } from '../support/real-cluster.ts';
+import {
+  collectWarnings,
+  enableUpgradeNotices,
+  forever,
+  isExternal,
+  unique,
+  useRealCluster,
+} from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 const ignore = (): void => {};
@@ -13,21 +20,28 @@ async function filled(): Promise<string> {
   return name;
 }
 
-it('sends a Date for z.date() with a warning, and refuses it with strict', async () => {
+it('sends a Date for z.date(), and refuses it with strict', async () => {
   const warnings = collectWarnings();
   const orders = topic(await real.topic(), { value: json(z.date()) });
   const record = { value: new Date(0) };
   await real.connect().send(orders, record);
   await expect(real.connect({ strict: true }).send(orders, record)).rejects.toMatchObject({ code: 'CLIENT_SCHEMA' });
   expect(await real.values(orders.name)).toEqual(['"1970-01-01T00:00:00.000Z"']);
-  expect(warnings).toEqual([expect.stringContaining('option strict')]);
+  expect(warnings).toEqual([]);
 });
 
 it.each([
-  { option: undefined, outcome: 'CLIENT_ABORTED', warned: [expect.stringContaining('continueIfOnAssignedFails')] },
-  { option: false, outcome: 'CLIENT_ABORTED', warned: [] },
+  { option: undefined, outcome: 'CLIENT_ABORTED', warned: [] },
+  {
+    notices: true,
+    option: undefined,
+    outcome: 'CLIENT_ABORTED',
+    warned: [expect.stringContaining('continueIfOnAssignedFails')],
+  },
+  { notices: true, option: false, outcome: 'CLIENT_ABORTED', warned: [] },
   { option: true, outcome: 'coffee', warned: ['onAssigned failed: no cache'] },
 ])('with continueIfOnAssignedFails: $option, a hook that throws leads to $outcome', async (expected) => {
+  if (expected.notices) enableUpgradeNotices();
   const [warnings, outcome] = [collectWarnings(), defer<string>()];
   const onAssigned = () => Promise.reject(new Error('no cache'));
   const options = { group: unique('g'), onAssigned, continueIfOnAssignedFails: expected.option };
@@ -51,7 +65,15 @@ describe('after close has abandoned a handler', () => {
     return { consumer };
   }
 
-  it('the handle resolves, and warns only a program that awaits it and has not chosen', async () => {
+  it('the handle resolves without a warning', async () => {
+    const warnings = collectWarnings();
+    await (await abandon({})).consumer;
+    await real.connect().ping();
+    expect(warnings).toEqual([]);
+  });
+
+  it('only a program that awaits the handle and has not chosen gets an upgrade notice', async () => {
+    enableUpgradeNotices();
     const warnings = collectWarnings();
     const [chosen, unchosen] = [await abandon({ closeRejectsHandles: false }), await abandon({})];
     await chosen.consumer;
@@ -69,16 +91,16 @@ describe('after close has abandoned a handler', () => {
 });
 
 describe('a missing deadLetterTopic', () => {
-  it('causes a warning, and is left for the application to create', async () => {
+  it('can still be created by the application, and then takes dead letters', async () => {
     const [warnings, cluster, deadLetterTopic] = [collectWarnings(), real.connect(), unique('dead')];
     const name = await real.topic();
     await cluster.run(name, { group: unique('g'), deadLetterTopic, onError: ignore }, () => {
       throw new NonRetryableError('no');
     }).ready;
-    await expect.poll(() => warnings).toEqual([expect.stringMatching(`${deadLetterTopic} does not exist.+strict`)]);
     await cluster.admin.createTopic(deadLetterTopic, { partitions: 2 });
     await cluster.send(name, { value: 'coffee' });
     await expect.poll(() => real.values(deadLetterTopic)).toEqual(['coffee']);
+    expect(warnings).toEqual([]);
   });
 
   it('does not stop a consumer that may not create it', async () => {
@@ -148,4 +170,23 @@ it("warns of kafkajs's names for a group and for partitions, and refuses them wi
   await real.connect().admin.createTopic(name, topicOptions);
   await real.connect().read(name, readOptions).close();
   expect(warnings).toEqual([expect.stringContaining('option strict'), expect.stringContaining('did you mean group?')]);
+});
+
+it.each<object>([
+  { configs: { 'retention.ms': -1 } },
+  { configEntries: [{ name: 'cleanup.policy', value: 'compact' }] },
+  { retentionMs: 30 * 86_400_000 },
+])('creates no topic that would delete what %j is meant to keep', async (options) => {
+  collectWarnings();
+  const [{ admin }, name] = [real.connect(), unique('orders')];
+  for (const ifNotExists of [false, true])
+    await expect(admin.createTopic(name, { ...options, ifNotExists })).rejects.toThrow('pass settings in config');
+  await admin.createTopic(name, { ...options, config: {} });
+  await admin.createTopic(name, { ...options, ifNotExists: true });
+});
+
+it('only warns of misplaced topic settings that keep no records', async () => {
+  const warnings = collectWarnings();
+  await real.connect().admin.createTopic(unique('orders'), { settings: { 'retention.ms': 1000 } } as never);
+  expect(warnings).toEqual([expect.stringContaining('unknown field settings')]);
 });

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import type { Clock } from '@streambus/runtime';
-import { afterAll, beforeAll, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, onTestFinished, vi } from 'vitest';
 import { nodePorts } from '../../src/connection/node-ports.ts';
 import { type ClientPorts, type Cluster, type ConnectOptions, createCluster } from '../../src/index.ts';
 
@@ -144,6 +144,12 @@ export function collectWarnings(): string[] {
     process.emitWarning = original;
   });
   return messages;
+}
+
+/** Turns on the upgrade notices during a test. */
+export function enableUpgradeNotices(): void {
+  vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', '1');
+  onTestFinished(() => void vi.unstubAllEnvs());
 }
 
 export async function collect<Item>(items: AsyncIterable<Item>): Promise<Item[]> {

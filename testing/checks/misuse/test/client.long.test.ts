@@ -117,6 +117,11 @@ await misuse('@streambus/client', {
     json: { args: () => [], use: roundTrip },
     nullable: { args: () => [text], use: roundTrip },
     RetryAfter: () => [100],
+    fakeJob: () => [{}, {}],
+    fakeJobStatus: () => [{}, {}],
+    fakeFailedJob: () => [{}, {}],
+    fakeAttempt: () => [{}],
+    fakeWorkerStatus: () => [{}],
     listDeadLetters: { args: () => [own, 'failed', selection], complete: firstOf },
     replayDeadLetters: () => [own, 'failed', { ...selection, to: 'replayed' }],
     'connect().ping': () => [],
@@ -166,6 +171,7 @@ await misuse('@streambus/client', {
       await queue.result(id);
       return [id, {}];
     },
+    'connect().queue().retryFailed': () => [{ includeSuperseded: true }],
     'connect().queue().counts': () => [{}],
     'connect().queue().status': () => [{}],
     'connect().queue().schedules': () => [{}],
@@ -225,6 +231,7 @@ await misuse('@streambus/client', {
     'ShareConsumer().stop': () => [],
   },
   documented: {
+    'a factory of test doubles only stores its functions': ['fake*: throws)', 'fake*: re*)'],
     "as in Node's tls.connect": ['*(options.tls.*: null)', '*(options.tls.pfx: a string)'],
     'the broker of this test has no TLS': [
       '*(options.tls.checkServerIdentity: throws)',
@@ -259,6 +266,9 @@ await misuse('@streambus/client', {
     'a string is an address, as for connect': ['ShareConsumer(options.brokers: a string)'],
   },
   exempt: {
+    'a test double ignores its arguments': 'fakeAttempt().saveProgress',
+    'it returns a promise of its end, which this test awaits; it checks its argument as the other factories do':
+      'fakeWorker',
     [reasons.errorClass]: 'ShareError CloseError ClientError JobResultError',
     [reasons.pure]: 'bytes.encode bytes.decode createCluster().table().get createCluster().table().has',
     'functions of the application, which the client returns':

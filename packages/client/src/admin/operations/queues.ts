@@ -138,7 +138,7 @@ export async function setQueueRateLimit(
   transport: AdminTransport,
   name: string,
   limit: RateLimit | undefined,
-  onProblem: (problem: ClientError) => void = ({ message }) => warnOnce(message),
+  onProblem: (problem: ClientError) => void = ({ message }) => warnOnce(message, 'SB_LOW_RATE_LIMIT'),
 ): Promise<void> {
   for (const [field, value] of limit === undefined ? [] : Object.entries({ max: limit.max, perMs: limit.perMs })) {
     const highest = field === 'max' ? 2 ** 31 - 1 : Number.MAX_SAFE_INTEGER;

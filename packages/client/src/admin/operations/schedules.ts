@@ -8,7 +8,7 @@ import {
   type ScheduleAction,
   scheduleActions,
 } from '@streambus/kafka';
-import { checkFields, is, warnOnce } from '@streambus/runtime';
+import { checkFields, is, upgradeNotice } from '@streambus/runtime';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { kafkaErrorOf, omittedError, requireSuccess } from './results.ts';
 import type { AdminTransport } from './transport.ts';
@@ -117,7 +117,10 @@ export async function resumeSchedule(
   const response = await transport.call('any', manageSchedules, { action, name }, { version: 0 });
   requireSuccess(response, `cannot resume the schedule ${name}`);
   if (response.errorMessage && options.sendMissed === undefined)
-    warnOnce('resumeSchedule has dropped the runs of a pause; pass { sendMissed: true } to send them, or false');
+    upgradeNotice(
+      'resumeSchedule has dropped the runs of a pause; pass { sendMissed: true } to send them, or false',
+      'SB_SEND_MISSED',
+    );
 }
 
 /** Sends the record of a schedule now, in addition to its regular runs. */

@@ -83,7 +83,7 @@ export class GroupBeginning {
     this.#hasWarned = true;
     const [{ group }, topic] = [this.#options, this.#topic];
     const message = `from: 'end' does not apply to ${topic}, in which the group ${group} has offsets; partitions without one are read from their beginning: ${partitions.join(', ')}`;
-    this.#link.ports.logger.warn({ group, topic, partitions }, message);
+    this.#link.ports.logger.warn({ code: 'SB_FROM_END_IGNORED', group, topic, partitions }, message);
   }
 
   async #commitOrWait(member: MemberIdentity, ownsFirst: boolean): Promise<void> {

@@ -42,7 +42,7 @@ export interface GroupReadOptions extends ReadLimits {
   readonly onAssigned?: ((partitions: readonly TopicPartition[]) => unknown) | undefined;
   /**
    * With `true`, an `onAssigned` that throws or times out causes a process warning, and the records are delivered. With
-   * `false`, the consumer fails with `CLIENT_ABORTED`, which suits a hook that seeks. Default: it fails, with one warning.
+   * `false`, the consumer fails with `CLIENT_ABORTED`, which suits a hook that seeks. Default: it fails.
    */
   readonly continueIfOnAssignedFails?: boolean | undefined;
   /**

@@ -50,7 +50,11 @@ export class GroupReading implements RecordSource {
     if (this.#consumer.closesWithClient && isCalledByWork(this.#link)) return;
     const error = toCloseError([await this.#consumer.close()]);
     // Throwing would replace the result or the error with which the loop exits.
-    if (error !== undefined) this.#link.ports.logger.warn({ err: error }, 'a loop over a group did not end cleanly');
+    if (error !== undefined)
+      this.#link.ports.logger.warn(
+        { code: 'SB_LOOP_ENDED_UNCLEANLY', err: error },
+        'a loop over a group did not end cleanly',
+      );
   }
 
   #decode(work: GroupWork | undefined): Next {

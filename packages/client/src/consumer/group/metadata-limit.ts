@@ -43,6 +43,6 @@ export class MetadataLimit {
     this.#hasWarned = true;
     const group = this.#group;
     const message = `the coordinator of the group ${group} refuses ${refusedBytes} bytes of commit metadata, so a rebalance may repeat finished records; offset.metadata.max.bytes of the brokers should be at least ${maxMetadataBytes}`;
-    this.#ports.logger.warn({ err, group }, message);
+    this.#ports.logger.warn({ code: 'SB_COMMIT_METADATA_REFUSED', err, group }, message);
   }
 }

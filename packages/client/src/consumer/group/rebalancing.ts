@@ -1,4 +1,4 @@
-import { callSafely, defer, warnOnce } from '@streambus/runtime';
+import { callSafely, defer, upgradeNotice } from '@streambus/runtime';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { callHandler } from '../../support/closing/current-work.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
@@ -104,8 +104,9 @@ export class Rebalancing {
         // Without the seeks of `onAssigned`, the consumer would read from the wrong place.
         if (name === 'onAssigned' && !this.#isExpired && !mayContinue) {
           if (mayContinue === undefined)
-            warnOnce(
+            upgradeNotice(
               `a consumer of the group ${group} ends because its onAssigned failed; set continueIfOnAssignedFails to true to keep it running, or to false to end it without this warning`,
+              'SB_ON_ASSIGNED_FAILED',
             );
           return this.#group.fail(error);
         }

@@ -121,7 +121,7 @@ export class SharedMember implements PartitionOwner {
     }
     const foreign = new Set(partitions.map(({ topic }) => topic).filter((topic) => !this.#topics.includes(topic)));
     if (foreign.size > 0) {
-      const fields = { group: this.#options.group, topics: [...foreign] };
+      const fields = { code: 'SB_FOREIGN_ASSIGNMENT', group: this.#options.group, topics: [...foreign] };
       this.#link.ports.logger.warn(fields, 'the group leader has assigned topics that this client does not read');
     }
     this.#distribute();

@@ -18,7 +18,7 @@ export async function loadTopics(link: ClusterLink, subscription: Subscription):
   if (subscription.hasPatterns) await link.retry('list the topics', () => discover(link, subscription));
   if (subscription.names.length === 0)
     link.ports.logger.warn(
-      {},
+      { code: 'SB_NO_MATCHING_TOPIC' },
       'the patterns of a consumer match no topic that this user may describe; waiting for one',
     );
 }

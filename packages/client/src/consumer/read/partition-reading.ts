@@ -220,7 +220,10 @@ export class PartitionReading implements RecordSource {
     const { from } = this.#options;
     for (const partition of typeof from === 'object' ? Object.keys(from) : [])
       if (Number(partition) >= partitionCount)
-        warnOnce(`from has an offset for partition ${partition} of ${this.#topic.name}, which does not exist`);
+        warnOnce(
+          `from has an offset for partition ${partition} of ${this.#topic.name}, which does not exist`,
+          'SB_UNKNOWN_PARTITION',
+        );
   }
 
   /** A partition that starts after its end is never fetched, so the fetcher would not report that offset. */

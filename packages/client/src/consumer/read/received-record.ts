@@ -204,6 +204,7 @@ export class DecodedRecord implements ReceivedRecord<unknown, unknown> {
       if (error.retriable || this.#isStrict) throw error;
       warnOnce(
         `JSON.stringify omits the invalid ${part} of a record of ${this.topic}, so a handler may store the record without it; to log invalid records, use onError or record.encoded (the option strict of connect makes this an error)`,
+        'SB_INVALID_PART_OMITTED',
       );
     }
     return this.#validFields();

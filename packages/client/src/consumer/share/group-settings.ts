@@ -173,6 +173,7 @@ async function readCommitted(link: ShareLink, groupId: string, level: GroupConfi
   const warn = (reason: string): false => {
     warnOnce(
       `work may deliver records of open and aborted transactions, because ${reason}; let an operator set ${isolationLevel}=${committed} for the group, or pass uncommitted: true`,
+      'SB_READS_UNCOMMITTED',
     );
     return false;
   };

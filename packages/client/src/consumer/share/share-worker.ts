@@ -1,4 +1,4 @@
-import { type Clock, defer, warnOnce } from '@streambus/runtime';
+import { type Clock, defer, upgradeNotice } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { NonRetryableError } from '../../support/errors/handler-errors.ts';
 import { type Delivery, keyOf, type SharedPartition } from './delivery.ts';
@@ -183,7 +183,7 @@ export class ShareWorker {
 
   #admit(record: Delivery): boolean | Promise<boolean> {
     if (record.isLegacySuspect && !this.crashErrorOf(record)) return this.#suspects.admit(record);
-    if (record.mustRunAlone && this.#crashWarning !== undefined) warnOnce(this.#crashWarning);
+    if (record.mustRunAlone && this.#crashWarning !== undefined) upgradeNotice(this.#crashWarning, 'SB_MAX_CRASHES');
     return this.#isolation.admit(record);
   }
 

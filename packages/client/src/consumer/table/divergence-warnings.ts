@@ -1,11 +1,13 @@
 import { warnOnce } from '@streambus/runtime';
 import type { DivergenceListener, Version } from './table-contents.ts';
 
+const codes = { onMisordered: 'SB_TABLE_MISORDERED', onPartlyDeleted: 'SB_TABLE_PARTLY_DELETED' } as const;
+
 /** Warns of the first key of each kind, because growth can affect all keys of a topic at once. */
 export function warnOfDivergence(topic: string): DivergenceListener {
   const warned = new Set<keyof DivergenceListener>();
   const warn = (kind: keyof DivergenceListener, message: () => string): void => {
-    if (!warned.has(kind)) warnOnce(message());
+    if (!warned.has(kind)) warnOnce(message(), codes[kind]);
     warned.add(kind);
   };
   const place = ({ offset, partition }: Version): string => `offset ${offset} of partition ${partition}`;

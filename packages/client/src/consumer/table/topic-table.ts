@@ -342,19 +342,19 @@ export class TopicTable implements LiveTable<unknown, unknown> {
     } catch (thrown) {
       if (allowUncompacted === false) throw thrown;
       const isDenied = thrown instanceof ClientError && thrown.kafkaError === 'TOPIC_AUTHORIZATION_FAILED';
-      if (isDenied && !allowUncompacted) warnOnce(thrown.message);
+      if (isDenied && !allowUncompacted) warnOnce(thrown.message, 'SB_TABLE_RETENTION_UNKNOWN');
     }
     if (!this.#retention.losesKeys || allowUncompacted) return;
     const message = `the topic ${name} of a table is not compacted, so retention deletes keys that are not written again; set its cleanup.policy to compact, or pass allowUncompacted: true`;
     if (allowUncompacted === false) throw invalid(message);
-    warnOnce(message);
+    warnOnce(message, 'SB_TABLE_NOT_COMPACTED');
   }
 
   #reportAge(ageMs: number): void {
     const { maxAgeMs, onError } = this.#options;
     const message = `the table ${this.#topic.name} may lack the changes of the last ${Math.round(ageMs)} ms, which is more than maxAgeMs (${this.#age.maxAgeMs}): ${this.#obstacle}`;
     const error = new ClientError('CLIENT_TIMEOUT', message, { cause: this.#lastError, retriable: true });
-    this.#link.ports.logger.warn({ err: error }, message);
+    this.#link.ports.logger.warn({ code: 'SB_TABLE_STALE', err: error }, message);
     // A program that has not set the option may take any error without a record for fatal.
     if (maxAgeMs !== undefined && onError !== undefined) this.#report(error);
   }

@@ -91,7 +91,7 @@ export class GroupConsumption implements Consumption {
     const own = selectors?.filter((each) => each !== undefined);
     for (const { topic } of own ?? [])
       if (!this.#consumer.subscription.covers(topic))
-        warnOnce(`${method} names the topic ${topic}, which its consumer does not read`);
+        warnOnce(`${method} names the topic ${topic}, which its consumer does not read`, 'SB_TOPIC_NOT_CONSUMED');
     this.#consumer.partitions.setPaused(own, isPaused);
     this.#consumer.notifyChange();
   }

@@ -62,7 +62,7 @@ async function warnOfQueue({ link }: Runner<WorkOptions>, name: string): Promise
   await link.follow([name], false);
   if (!link.view.topic(name)?.isQueue) return;
   const message = `the group ${name} runs the jobs of the queue ${name}; use cluster.queue('${name}').work(), or another group to read its records`;
-  warnOrRefuse(link.settings, new ClientError('CLIENT_INVALID', message));
+  warnOrRefuse(link.settings, new ClientError('CLIENT_INVALID', message), 'SB_GROUP_OF_QUEUE');
 }
 
 /** Calls a handler for each record of a share group. Records and errors behave as in `run`. */
@@ -243,6 +243,7 @@ class RecordProcessor implements Processor {
     if (isLimitKnown || options.deadLetterTopic === undefined || delivery.isLost) return false;
     warnOnce(
       `cannot read share.delivery.count.limit of the group ${options.group}, so failed records occupy a handler during their backoff; grant DescribeConfigs on the group`,
+      'SB_DELIVERY_LIMIT_UNKNOWN',
     );
     return (await this.#sleep(retryBackoffMs(options, attempts))) && !delivery.isLost;
   }

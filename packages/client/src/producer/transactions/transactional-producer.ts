@@ -305,7 +305,10 @@ export class TransactionalProducer {
     } catch (thrown) {
       if (isEnded && thrown instanceof ClientError && thrown.code === 'CLIENT_FENCED') return thrown;
       // The coordinator aborts it when this producer begins the next one, or after its timeout.
-      this.#link.ports.logger.warn({ err: thrown }, 'a transaction could not be aborted at once');
+      this.#link.ports.logger.warn(
+        { code: 'SB_ABORT_DELAYED', err: thrown },
+        'a transaction could not be aborted at once',
+      );
     }
     return isEnded ? abortedByCluster(this.#coordinator, ageMs, reason) : reason;
   }

@@ -43,7 +43,10 @@ export class Subscription {
       throw new ClientError('CLIENT_INVALID', 'the array of topics is empty; it must have a topic or a pattern');
     this.#excluded = typeof excluded === 'object' ? excluded.name : excluded;
     if (this.#excluded !== undefined && this.#named.has(this.#excluded))
-      warnOnce(`deadLetterTopic ${this.#excluded} is also consumed, so a record that keeps failing is copied forever`);
+      warnOnce(
+        `deadLetterTopic ${this.#excluded} is also consumed, so a record that keeps failing is copied forever`,
+        'SB_DEAD_LETTER_LOOP',
+      );
   }
 
   get hasPatterns(): boolean {

@@ -121,7 +121,7 @@ function checkTls(tls: TlsOptions, strict: boolean): void {
   } catch (thrown) {
     const ignored = ignoredIfFalsy.filter((name) => !tls[name]).map((name) => [name, undefined]);
     readTlsOptions({ ...tls, ...Object.fromEntries(ignored), rejectUnauthorized: undefined });
-    warnOrRefuse({ strict }, toError(thrown));
+    warnOrRefuse({ strict }, toError(thrown), 'SB_TLS_OPTION_IGNORED');
   }
 }
 

@@ -118,7 +118,7 @@ export interface ConnectOptions {
   /**
    * Whether a `close` that abandons a consumer's work also rejects that consumer's handle with the `CloseError`, for
    * programs that take their exit code from the handle. It never causes an unhandled rejection. Default: the handle
-   * resolves, with one warning if the program awaits it.
+   * resolves.
    */
   readonly closeRejectsHandles?: boolean | undefined;
 }

@@ -1,4 +1,4 @@
-import { warnOnce } from '@streambus/runtime';
+import { type WarningCode, warnOnce } from '@streambus/runtime';
 import type { ClientSettings } from './connect-options.ts';
 
 /**
@@ -6,7 +6,7 @@ import type { ClientSettings } from './connect-options.ts';
  *
  * @throws the error, if the client has the option `strict`
  */
-export function warnOrRefuse({ strict }: Pick<ClientSettings, 'strict'>, error: Error): void {
+export function warnOrRefuse({ strict }: Pick<ClientSettings, 'strict'>, error: Error, code: WarningCode): void {
   if (strict) throw error;
-  warnOnce(`${error.message} (the option strict of connect makes this an error)`);
+  warnOnce(`${error.message} (the option strict of connect makes this an error)`, code);
 }

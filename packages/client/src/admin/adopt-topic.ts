@@ -1,0 +1,94 @@
+import { warnOnce } from '@streambus/runtime';
+import type { ClusterLink } from '../cluster/cluster-link.ts';
+import { ClientError, invalid } from '../support/errors/client-error.ts';
+import { changeConfig, readConfig } from './configs.ts';
+import { findOffsets } from './offsets.ts';
+import { readMetadata } from './operations/metadata.ts';
+import { alterReassignments } from './operations/reassignments.ts';
+import { throwIfAny } from './operations/results.ts';
+import type { NewTopic } from './operations/topics.ts';
+import type { AdminTransport, ChangeOptions } from './operations/transport.ts';
+import { atController, growthAttempt, isSameValue } from './topic-attempts.ts';
+import { withRetries } from './with-retries.ts';
+
+/**
+ * Gives a provisional topic the settings of `createTopic`. It is changed in place, because other clients may use it already.
+ *
+ * @param mayDiffer - whether the caller accepts an existing topic with other settings
+ * @returns false if the topic is not provisional, or was recreated, written to or configured otherwise since
+ */
+export async function adoptTopic(link: ClusterLink, wanted: NewTopic, mayDiffer: boolean): Promise<boolean> {
+  const { name } = wanted;
+  const created = await link.provisionalTopics.get(name);
+  if (created === undefined) return false;
+  // The new retention must not delete records.
+  const ends = await findOffsets(link, name, 'end');
+  if (link.view.topic(name)?.id !== created.id || ends.some(({ offset }) => offset !== 0)) return false;
+  try {
+    if (!(await adoptConfig(link, wanted))) return false;
+    await adoptPartitions(link, wanted, ends.length);
+  } catch (thrown) {
+    if (!(thrown instanceof ClientError) || thrown.code !== 'CLIENT_DENIED') throw thrown;
+    const message = describeMismatch(name, thrown.message);
+    if (!mayDiffer) throw new ClientError('CLIENT_DENIED', message, { cause: thrown });
+    warnOnce(message, 'SB_TOPIC_CREATED_EARLIER');
+  }
+  return true;
+}
+
+/** @returns false, without a change, if a setting already has another value of its own */
+async function adoptConfig(link: ClusterLink, { name: topic, configs = [] }: NewTopic): Promise<boolean> {
+  const wanted = configs.flatMap(([key, value]) => (value === null ? [] : [[key, value] as const]));
+  if (wanted.length === 0) return true;
+  const current = await readConfig(link, { topic });
+  for (const [key, value] of wanted) {
+    const setting = current.get(key);
+    if (setting?.isSet && !isSameValue(setting.value, value)) return false;
+  }
+  await changeConfig(link, { topic }, Object.fromEntries(wanted));
+  return true;
+}
+
+async function adoptPartitions(link: ClusterLink, wanted: NewTopic, present: number): Promise<void> {
+  const { name, partitions: count = -1, replicas = -1 } = wanted;
+  const options = { timeoutMs: link.settings.requestTimeoutMs };
+  if (count > present) {
+    const grow = growthAttempt([{ name, count }], options);
+    // Another instance of the application may be adopting the topic too.
+    await withRetries(link, `grow the topic ${name}`, async (transport) => throwIfAny(await grow(transport, true)));
+    await link.topic(name, { partition: count - 1, newTopicMs: options.timeoutMs });
+  } else if (count >= 0 && count < present)
+    warnOnce(describeMismatch(name, `it keeps its ${present} partitions`), 'SB_TOPIC_CREATED_EARLIER');
+  if (replicas >= 0)
+    await withRetries(link, `reassign the topic ${name}`, (transport) =>
+      setReplicas(transport, name, replicas, options),
+    );
+}
+
+/** Keeps the first replicas of each partition, and spreads additional ones over the other brokers. */
+async function setReplicas(
+  transport: AdminTransport,
+  topic: string,
+  count: number,
+  options: ChangeOptions,
+): Promise<void> {
+  const { brokers, topics, errors } = await readMetadata(atController(transport), [topic]);
+  throwIfAny(errors);
+  const changes = (topics.get(topic)?.partitions ?? [])
+    .filter(({ replicas }) => replicas.length !== count)
+    .map(({ partition, replicas }) => {
+      const others = [...brokers.keys()].filter((id) => !replicas.includes(id));
+      const first = partition % Math.max(1, others.length);
+      const candidates = [...replicas, ...others.slice(first), ...others.slice(0, first)];
+      if (candidates.length < count)
+        throw invalid(
+          `replicationFactor of the topic ${topic} is ${count}; it must be at most ${candidates.length}, the number of brokers`,
+        );
+      return { topic, partition, replicas: candidates.slice(0, count) };
+    });
+  if (changes.length > 0) throwIfAny(await alterReassignments(transport, changes, options));
+}
+
+function describeMismatch(name: string, reason: string): string {
+  return `createTopic cannot apply all options to ${name}, which a consumer has created as its deadLetterTopic: ${reason}; call createTopic before you start the consumer`;
+}

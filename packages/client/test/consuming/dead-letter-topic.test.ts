@@ -1,0 +1,93 @@
+import { apis, errorCodes } from '@streambus/kafka';
+import { expect, it } from 'vitest';
+import type { Cluster } from '../../src/index.ts';
+import { Interceptor } from '../support/intercept.ts';
+import { collectWarnings, unique, useRealCluster } from '../support/real-cluster.ts';
+
+const real = useRealCluster();
+const options = { partitions: 2, replicationFactor: 1, config: { 'retention.ms': 3_600_000 } };
+const applied = { partitions: 2, isConfigured: true };
+const exists = { kafkaError: 'TOPIC_ALREADY_EXISTS' };
+
+async function startConsumer(cluster: Cluster, deadLetterTopic = unique('dead')): Promise<string> {
+  await cluster.run(await real.topic(), { group: unique('g'), deadLetterTopic }, () => {}).ready;
+  await expect.poll(() => describeTopic(deadLetterTopic)).toBeDefined();
+  return deadLetterTopic;
+}
+
+async function describeTopic(topic: string) {
+  const { admin } = real.connect();
+  const found = (await admin.topics()).find(({ name }) => name === topic);
+  const isConfigured = found && (await admin.config({ topic })).get('retention.ms')?.value === '3600000';
+  return found && { id: found.id, partitions: found.partitions.length, isConfigured };
+}
+
+it('is created at the start, so that another client can read it', async () => {
+  const warnings = collectWarnings();
+  await real.connect().run(await startConsumer(real.connect()), { group: unique('g') }, () => {}).ready;
+  expect(warnings).toEqual([]);
+});
+
+it('is adopted in place by the first createTopic of the same client', async () => {
+  const [warnings, cluster] = [collectWarnings(), real.connect()];
+  for (const ifNotExists of [false, true]) {
+    const name = await startConsumer(cluster);
+    const before = await describeTopic(name);
+    await cluster.admin.createTopic(name, { ...options, ifNotExists });
+    await expect.poll(() => describeTopic(name)).toEqual({ ...applied, id: before?.id });
+    await expect(cluster.admin.createTopic(name)).rejects.toMatchObject(exists);
+  }
+  expect(warnings).toEqual([]);
+});
+
+/** A client without the AlterConfigs permission. */
+function connectRestricted(): Cluster {
+  const { dial } = new Interceptor().on(apis.incrementalAlterConfigs, (response) => ({
+    ...response,
+    responses: response.responses.map((each) => ({ ...each, errorCode: errorCodes.TOPIC_AUTHORIZATION_FAILED })),
+  }));
+  return real.connect({}, { dial });
+}
+
+it('is left to a createTopic that begins together with the consumer', async () => {
+  const [cluster, deadLetterTopic] = [connectRestricted(), unique('dead')];
+  const { ready } = cluster.run(await real.topic(), { group: unique('g'), deadLetterTopic }, () => {});
+  await Promise.all([cluster.admin.createTopic(deadLetterTopic, options), ready]);
+  expect(await describeTopic(deadLetterTopic)).toMatchObject(applied);
+});
+
+it('reports settings that the user may not change', async () => {
+  const [warnings, cluster] = [collectWarnings(), connectRestricted()];
+  const name = await startConsumer(cluster);
+  await expect(cluster.admin.createTopic(name, options)).rejects.toMatchObject({ code: 'CLIENT_DENIED' });
+  await cluster.admin.createTopic(name, { ...options, ifNotExists: true });
+  expect(warnings).toEqual([expect.stringContaining('before you start the consumer')]);
+});
+
+it('keeps its partitions if createTopic asks for fewer', async () => {
+  const [warnings, cluster] = [collectWarnings(), real.connect()];
+  const name = await startConsumer(cluster);
+  await cluster.admin.growTopic(name, 3);
+  await cluster.admin.createTopic(name, options);
+  expect(await describeTopic(name)).toMatchObject({ partitions: 3, isConfigured: true });
+  expect(warnings).toEqual([expect.stringContaining('keeps its 3 partitions')]);
+});
+
+it.each<[string, (other: Cluster, topic: string) => Promise<unknown>]>([
+  ['written to', (other, topic) => other.send(topic, { value: 'coffee' })],
+  ['configured', ({ admin }, topic) => admin.configure({ topic }, { 'retention.ms': -1 })],
+  ['recreated', ({ admin }, topic) => admin.deleteTopic(topic).then(() => admin.createTopic(topic))],
+])('is not adopted once it was %s', async (_, change) => {
+  const cluster = real.connect();
+  const name = await startConsumer(cluster);
+  await change(real.connect(), name);
+  await expect(cluster.admin.createTopic(name, options)).rejects.toMatchObject(exists);
+  await cluster.admin.createTopic(name, { ...options, ifNotExists: true });
+  expect(await describeTopic(name)).toMatchObject({ isConfigured: false });
+});
+
+it('is not adopted if it existed before', async () => {
+  const cluster = real.connect();
+  const name = await startConsumer(cluster, await real.topic());
+  await expect(cluster.admin.createTopic(name, options)).rejects.toMatchObject(exists);
+});
