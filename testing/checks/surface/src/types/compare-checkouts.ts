@@ -6,7 +6,8 @@ import { root } from '../root.ts';
 import { Comparison } from './comparison.ts';
 import { placeOf } from './shapes.ts';
 
-const options = {
+/** Compiler options that resolve packages to their sources. */
+export const sourceOptions: object = {
   customConditions: ['@streambus/source'],
   allowImportingTsExtensions: true,
   noEmit: true,
@@ -28,7 +29,7 @@ export function compareCheckouts(earlier: readonly string[], later: string): rea
       return now === undefined ? [] : [[source, now] as const];
     }),
   );
-  return withProject([...new Set(files.flat())], options, (project) => {
+  return withProject([...new Set(files.flat())], sourceOptions, (project) => {
     const comparison = new Comparison(project.checker);
     for (const [old, now] of files) addExports(comparison, project, old, now);
     return comparison.differences();

@@ -9,6 +9,7 @@ import {
 import {
   alternativesOf,
   declarationOf,
+  type Flow,
   isForeign,
   isNominal,
   isOpen,
@@ -16,11 +17,9 @@ import {
   isStructured,
   membersOf,
   placeOf,
+  resolvePassed,
   tagsOf,
 } from './shapes.ts';
-
-/** Whether a program receives values of a type, or supplies them. */
-export type Flow = 'received' | 'supplied';
 
 /** A type in a release and today. */
 export interface Pair {
@@ -63,7 +62,8 @@ export class Comparison {
   }
 
   /** @returns the differences, each as a path below the type and a description */
-  #compare(old: Type | undefined, now: Type | undefined, flow: Flow): readonly string[] {
+  #compare(before: Type | undefined, after: Type | undefined, flow: Flow): readonly string[] {
+    const [old, now] = [before, after].map((type) => type && resolvePassed(type, flow, this.#checker));
     if (old === undefined || now === undefined || old.id === now.id || isOpen(old)) return [];
     // The parameters of a callback that is passed to an `any` have no type, which `noImplicitAny` refuses.
     if (flow === 'received' && (now.flags & TypeFlags.Any) !== 0) return [' is now any'];

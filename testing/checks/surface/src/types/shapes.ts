@@ -8,6 +8,9 @@ import {
   TypeFlags,
 } from 'typescript/unstable/sync';
 
+/** Whether a program receives values of a type, or supplies them. */
+export type Flow = 'received' | 'supplied';
+
 const open =
   TypeFlags.Any |
   TypeFlags.TypeParameter |
@@ -19,6 +22,18 @@ const open =
 /** Whether a type is `any` or depends on type parameters, so that it cannot be compared before a program uses it. */
 export function isOpen({ flags }: Type): boolean {
   return (flags & open) !== 0;
+}
+
+/** Resolves a type that depends on the client's type parameter `Use`: a call receives one type, and a test double supplies another. */
+export function resolvePassed(type: Type, flow: Flow, checker: Checker): Type | undefined {
+  const isUse = (parameter: Type): boolean => parameter.getSymbol()?.name === 'Use';
+  if (type.isConditionalType() && isUse(type.getExtendsType()))
+    return flow === 'received' ? type.getFalseType() : type.getTrueType();
+  if (!type.isIndexedAccessType() || !isUse(type.getIndexType())) return type;
+  const choices = type.getObjectType();
+  if (flow === 'supplied') return checker.getIndexInfosOfType(choices)[0]?.valueType;
+  const call = membersOf(choices, checker).get('call');
+  return call && checker.getTypeOfSymbol(call);
 }
 
 export function isStructured(type: Type): boolean {
