@@ -158,7 +158,7 @@ it.each(['onStart', 'onEnd'] as const)('sends although a span processor throws i
     for (const spy of [emitWarning, broken]) spy.mockRestore();
   });
   await expect(cluster.send('lines', { value: 'a' })).resolves.toMatchObject({ topic: 'lines' });
-  expect(emitWarning).toHaveBeenCalledWith(`OpenTelemetry threw: ${hook}`, 'StreamBusWarning');
+  expect(emitWarning).toHaveBeenCalledWith(`OpenTelemetry threw: ${hook}`, 'StreamBusWarning', 'SB_CALLBACK_THREW');
 });
 
 it('keeps headers that are given as an iterator', async () => {
