@@ -63,7 +63,7 @@ export class ProtoComparison {
       for (const field of reader.fields) {
         const written = writer.layout.byNumber.get(field.number);
         this.#compareField(asMap(field), written && asMap(written), path, deeper(depth));
-        this.#compareNumbers(field, writer, path);
+        this.#compareNumbers(field, reader, writer, path);
       }
       this.#compareRemoved(reader, writer, path);
       this.#compareOneofs(reader, writer, path);
@@ -122,9 +122,10 @@ export class ProtoComparison {
     else if (typeof reader !== 'string' && typeof writer !== 'string') this.#compareEnums(reader, writer, path);
   }
 
-  #compareNumbers({ name, number }: Field, writer: Message, parent: string): void {
+  #compareNumbers({ name, number }: Field, reader: Message, writer: Message, parent: string): void {
     const written = writer.layout.byName.get(name)?.number ?? number;
     if (written === number) return;
+    if (isRetired(name, reader.layout.byNumber.get(written)?.name, writer.layout.byNumber.get(number)?.name)) return;
     const message = `the field has the number ${number} in ${this.#roles.reader} and ${written} in ${this.#roles.writer}`;
     this.misreads.push({ code: 'FIELD_NUMBER_CHANGED', path: fieldPath(parent, name), message });
   }
@@ -134,7 +135,7 @@ export class ProtoComparison {
     this.#comparedEnums.add(reader);
     for (const [name, number] of reader.numbers) {
       const written = writer.numbers.get(name) ?? number;
-      if (written === number) continue;
+      if (written === number || isRetired(name, reader.names.get(written), writer.names.get(number))) continue;
       const message = `${name} has the number ${number} in ${this.#roles.reader} and ${written} in ${this.#roles.writer}`;
       this.misreads.push({ code: 'ENUM_NUMBER_CHANGED', path, message });
     }
@@ -203,4 +204,17 @@ function asMap(field: Field): Field {
   if (label !== 'repeated' || !isMessage(type) || !type.isMapEntry) return field;
   const [key, value] = [1, 2].map((number) => type.layout.byNumber.get(number)?.type);
   return typeof key === 'string' && value !== undefined ? { ...field, label: '', keyType: key, type: value } : field;
+}
+
+/**
+ * Whether a name has moved to an unused number, while its former number stays under a name such as `old_total`. No
+ * value is then lost or taken for another. Either schema may be the newer one.
+ *
+ * @param holders - what each schema calls the number that the name has in the other one
+ */
+function isRetired(name: string, ...holders: readonly (string | undefined)[]): boolean {
+  const [holder, other] = holders.filter((each) => each !== undefined);
+  if (holder === undefined || other !== undefined) return false;
+  const mark = '(?:old|legacy|deprecated|obsolete|v\\d+)';
+  return new RegExp(`^(?:${mark}_?${name}|${name}_?${mark})$`, 'i').test(holder);
 }

@@ -78,6 +78,9 @@ describe('streambus schemas check', () => {
     ['at: the new schema has a decimal with precision 9 and scale 3', field(decimal(9, 2)), field(decimal(9, 3))],
     ['at: the new schema has timestamp-micros', field(time('millis')), field(['null', 'double', time('micros')])],
     [undefined, message('string from = 1;'), message('string sender = 1; string to = 2;')],
+    [undefined, message('int32 n = 1;'), message('int32 old_n = 1; string n = 2;')],
+    [undefined, message('int32 n_v1 = 1; string n = 2;'), message('int32 n = 1;')],
+    ['Transfer.id: the field has the number 2', message('int32 id = 1;'), message('int32 user_id = 1; int32 id = 2;')],
     [undefined, field(decimal(9, 2)), field(decimal(12, 2))],
     [undefined, field(date), field([time('millis'), date])],
   ])('fails with --strict if values change their meaning: %s', async (doubt, before, after) => {
