@@ -137,6 +137,7 @@ export {
   clientErrorCodes,
 } from './support/errors/client-error.ts';
 export { NonRetryableError, RetryAfter, type RetryAfterOptions } from './support/errors/handler-errors.ts';
+export type { TypeOptions } from './support/lenient-types.ts';
 export type { ConnectOptions, Login, LoginExchange, TlsOptions } from './support/options/connect-options.ts';
 export type { OpenTelemetryApi } from './support/options/open-telemetry-api.ts';
 export type {

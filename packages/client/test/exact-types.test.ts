@@ -15,9 +15,8 @@ import type {
 
 // The type check of the tests verifies these, not their run.
 
-it('gives exact types to what the client returns and passes', () => {
-  const use = async (cluster: Cluster, declared: Queue<string>, handle: WorkHandle): Promise<void> => {
-    const mails = cluster.queue<string>('mails');
+it('gives exact types to a status, and to what callbacks receive', () => {
+  const use = (declared: Queue<string>, handle: WorkHandle): void => {
     const worker = declared.work(
       {
         onCompleted: (job) => expectTypeOf(job.startedAt).toEqualTypeOf<Date>(),
@@ -27,14 +26,6 @@ it('gives exact types to what the client returns and passes', () => {
     );
     const health: { isHealthy: boolean } = handle.status();
     expectTypeOf([health.isHealthy, worker.status().isHealthy]).toEqualTypeOf<boolean[]>();
-    expectTypeOf((await declared.get('a'))?.scheduledAt).toEqualTypeOf<Date | undefined>();
-    for await (const job of mails.failed()) expectTypeOf(job.scheduledAt).toEqualTypeOf<Date>();
-    for await (const job of mails.jobs('completed')) expectTypeOf(job.scheduledAt).toEqualTypeOf<Date>();
-    expectTypeOf(await mails.result('a')).toBeUnknown();
-    // @ts-expect-error The concurrency is a number.
-    worker.setConcurrency('ten');
-    // @ts-expect-error The concurrency is a number.
-    (await worker.ready).setConcurrency('ten');
   };
   expectTypeOf(use).toBeFunction();
 });
@@ -101,6 +92,19 @@ it('lets programs mix exact values with the lenient names', () => {
     const found = await Promise.all(['a'].map(mails.get.bind(mails)));
     const all: [WorkHandle[], Queue[], (QueuedJob<string> | undefined)[]] = [handles, [mails], found];
     return all;
+  };
+  expectTypeOf(use).toBeFunction();
+});
+
+it('lets a variable with an inferred type take values that have the lenient names', () => {
+  const use = async (cluster: Cluster, queue: Queue<string>, handle: WorkHandle, job: QueuedJob<string>) => {
+    const mails = cluster.queue<string>('mails');
+    const fake: typeof mails = queue;
+    const workers = [fake.work(() => {})];
+    workers.push(handle);
+    const jobs = [await mails.get('a')];
+    jobs.push(job);
+    return jobs.filter((one): one is FailedJob<string> => one?.state === 'failed');
   };
   expectTypeOf(use).toBeFunction();
 });

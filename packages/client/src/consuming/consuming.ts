@@ -11,7 +11,7 @@ import type { AnyCodec, OutputOf } from '../records/topics/codec.ts';
 import type { raw } from '../records/topics/codecs.ts';
 import type { TopicSelector } from '../records/topics/subscription.ts';
 import type { RawValue, Topic } from '../records/topics/topic.ts';
-import type { Passed } from '../support/lenient-types.ts';
+import type { Passed, Returned } from '../support/lenient-types.ts';
 import type { Reading, Readings } from './readings.ts';
 
 /** The methods of a client that read records. */
@@ -64,12 +64,12 @@ export interface Consuming {
     topic: Topic<Key, Value>,
     options: RunOptions,
     handler: (record: RecordOf<Key, Value>, attempt: Attempt) => unknown,
-  ): Passed<Use, ConsumerHandle, ExactConsumerHandle>;
+  ): Returned<Use, ConsumerHandle, ExactConsumerHandle>;
   run<Selector extends TopicSelector, Use extends string = 'call'>(
     topics: Selector | readonly Selector[],
     options: RunOptions,
     handler: (record: RecordFrom<Selector>, attempt: Attempt) => unknown,
-  ): Passed<Use, ConsumerHandle, ExactConsumerHandle>;
+  ): Returned<Use, ConsumerHandle, ExactConsumerHandle>;
   /**
    * Like {@link run}, with many records for each call of the handler. They are committed after it has returned. The
    * records of a partition keep their order, within a batch and across batches.
@@ -85,7 +85,7 @@ export interface Consuming {
     topics: Selector | readonly Selector[],
     options: BatchOptions,
     handler: (records: RecordFrom<Selector>[], attempt: Attempt) => unknown,
-  ): Passed<Use, ConsumerHandle, ExactConsumerHandle>;
+  ): Returned<Use, ConsumerHandle, ExactConsumerHandle>;
   /**
    * Like {@link run}, and writes the handler's results exactly once: the records that it sends and the offset of the
    * input record are committed in one transaction. If the handler throws, the records of the transaction are
@@ -111,7 +111,7 @@ export interface Consuming {
       transaction: Passed<Use, Transaction, JobTransaction>,
       attempt: Attempt,
     ) => unknown,
-  ): Passed<Use, ConsumerHandle, ExactConsumerHandle>;
+  ): Returned<Use, ConsumerHandle, ExactConsumerHandle>;
   runInTransactions<Selector extends TopicSelector, Use extends string = 'call'>(
     id: string,
     topics: Selector | readonly Selector[],
@@ -121,7 +121,7 @@ export interface Consuming {
       transaction: Passed<Use, Transaction, JobTransaction>,
       attempt: Attempt,
     ) => unknown,
-  ): Passed<Use, ConsumerHandle, ExactConsumerHandle>;
+  ): Returned<Use, ConsumerHandle, ExactConsumerHandle>;
   /**
    * Like {@link run}, in a share group (KIP-932): each record is given to one worker, whatever its partition, and in no
    * particular order.
@@ -154,7 +154,7 @@ export interface Consuming {
     topics: Selector | readonly Selector[],
     options: WorkOptions,
     handler: (record: RecordFrom<Selector>, attempt: Attempt) => unknown,
-  ): Passed<Use, WorkHandle, ExactWorkHandle>;
+  ): Returned<Use, WorkHandle, ExactWorkHandle>;
   /**
    * Loads the latest value of each key of a topic, usually a compacted one. Resolves when it has read to the end; the
    * table then stays current until it or the client is closed, or `signal` is aborted. It first waits up to `timeoutMs` for

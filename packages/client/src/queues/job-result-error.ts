@@ -1,4 +1,5 @@
 import { StreamBusError } from '@streambus/runtime';
+import type { IfExact } from '../support/lenient-types.ts';
 import type { ExactJobStatus, JobStatus } from './queue.ts';
 
 /**
@@ -13,7 +14,7 @@ export class JobResultError extends StreamBusError<JobResultErrorCode> {
   static override readonly classId: string = '@streambus/client/JobResultError';
   override readonly name = 'JobResultError';
   /** The job as `queue.result` has read it, if it exists. */
-  readonly job: ExactJobStatus | undefined;
+  readonly job: IfExact<JobStatus, ExactJobStatus> | undefined;
 
   constructor(
     code: JobResultErrorCode,

@@ -4,7 +4,7 @@ import type { ExactWorkHandle, WorkHandle } from '../handlers/consumer-handle.ts
 import type { HandlerOptions } from '../handlers/handler-options.ts';
 import type { AddOptions, BackoffOptions, JobOptions, JobPriority, JobRetryOptions } from '../records/job-options.ts';
 import type { StandardSchema } from '../records/topics/standard-schema.ts';
-import type { AlwaysPresent, Passed } from '../support/lenient-types.ts';
+import type { AlwaysPresent, IfExact, Passed, Returned } from '../support/lenient-types.ts';
 
 export type { AddOptions, BackoffOptions, JobOptions, JobPriority, JobRetryOptions };
 
@@ -332,11 +332,11 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
   get<Use extends string = 'call'>(
     id: string,
     options: QueueCallOptions | undefined,
-  ): Promise<Passed<Use, JobStatus<Input, Result, Progress>, ExactJobStatus<Input, Result, Progress>> | undefined>;
+  ): Promise<Returned<Use, JobStatus<Input, Result, Progress>, ExactJobStatus<Input, Result, Progress>> | undefined>;
   /** The same, typed for a queue that keeps no completed jobs. */
   get<Use extends string = 'call'>(
     id: string,
-  ): Promise<Passed<Use, QueuedJob<Input, Progress>, ExactQueuedJob<Input, Progress>> | undefined>;
+  ): Promise<Returned<Use, QueuedJob<Input, Progress>, ExactQueuedJob<Input, Progress>> | undefined>;
   /** Waits for the result of a job. {@link QueueWithResults} has its types. */
   readonly result?: AlwaysPresent<QueueWithResults<Input, Output, Result, Progress>['result']>;
   /**
@@ -346,10 +346,10 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
   work<Use extends string = 'call'>(
     options: ExactQueueWorkOptions<Output, Result, Use>,
     handler: StartedJobHandler<Output, Result, Progress, Use>,
-  ): Passed<Use, WorkHandle, ExactWorkHandle>;
+  ): Returned<Use, WorkHandle, ExactWorkHandle>;
   work<Use extends string = 'call'>(
     handler: StartedJobHandler<Output, Result, Progress, Use>,
-  ): Passed<Use, WorkHandle, ExactWorkHandle>;
+  ): Returned<Use, WorkHandle, ExactWorkHandle>;
   /**
    * Creates or updates a schedule that adds a job. Safe to call at every start, from any number of processes. A
    * paused schedule stays paused. Its name in the cluster is `QUEUE/NAME`; replacing another topic's schedule of that
@@ -376,19 +376,19 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
   jobs<Use extends string = 'call'>(
     state: JobState,
     options?: QueueCallOptions,
-  ): AsyncIterable<Passed<Use, QueuedJob<Input, Progress>, ExactQueuedJob<Input, Progress>>>;
+  ): AsyncIterable<Returned<Use, QueuedJob<Input, Progress>, ExactQueuedJob<Input, Progress>>>;
   jobs<Use extends string = 'call'>(
     state: JobState | 'completed',
     options?: QueueCallOptions,
-  ): AsyncIterable<Passed<Use, JobStatus<Input, Result, Progress>, ExactJobStatus<Input, Result, Progress>>>;
+  ): AsyncIterable<Returned<Use, JobStatus<Input, Result, Progress>, ExactJobStatus<Input, Result, Progress>>>;
   jobs<Use extends string = 'call'>(
     state: JobState,
-  ): AsyncIterable<Passed<Use, QueuedJob<Input, Progress>, ExactQueuedJob<Input, Progress>>>;
+  ): AsyncIterable<Returned<Use, QueuedJob<Input, Progress>, ExactQueuedJob<Input, Progress>>>;
   failed<Use extends string = 'call'>(
     options?: QueueCallOptions,
-  ): AsyncIterable<Passed<Use, FailedJob<Input, Progress>, ExactFailedJob<Input, Progress>>>;
+  ): AsyncIterable<Returned<Use, FailedJob<Input, Progress>, ExactFailedJob<Input, Progress>>>;
   failed<Use extends string = 'call'>(): AsyncIterable<
-    Passed<Use, FailedJob<Input, Progress>, ExactFailedJob<Input, Progress>>
+    Returned<Use, FailedJob<Input, Progress>, ExactFailedJob<Input, Progress>>
   >;
   /**
    * Retries the failed jobs, except those whose id is taken, or was used by a later job that has run to its end. With
@@ -415,11 +415,11 @@ export interface QueueWithResults<Input = unknown, Output = Input, Result = unkn
   get<Use extends string = 'call'>(
     id: string,
     options?: QueueCallOptions,
-  ): Promise<Passed<Use, JobStatus<Input, Result, Progress>, ExactJobStatus<Input, Result, Progress>> | undefined>;
+  ): Promise<Returned<Use, JobStatus<Input, Result, Progress>, ExactJobStatus<Input, Result, Progress>> | undefined>;
   /** Only makes this type a {@link Queue}. Calls take the signature above. */
   get<Use extends string = 'call'>(
     id: string,
-  ): Promise<Passed<Use, QueuedJob<Input, Progress>, ExactQueuedJob<Input, Progress>> | undefined>;
+  ): Promise<Returned<Use, QueuedJob<Input, Progress>, ExactQueuedJob<Input, Progress>> | undefined>;
   /**
    * Waits until the job with this id has completed, and resolves with what its handler returned. The job needs `keepMs`.
    * This polls, at intervals from 20 to 500 ms, so any process can call it, and it survives failovers. Only `signal`
@@ -444,7 +444,7 @@ export interface ExactQueue<Input = unknown, Output = Input, Result = unknown, P
 export type OpenedQueue<Input, Output, Result, Progress, Use extends string> = unknown extends Result
   ? string extends Use
     ? Queue<Input, Output, Result, Progress>
-    : ExactQueue<Input, Output, Result, Progress>
+    : IfExact<Queue<Input, Output, Result, Progress>, ExactQueue<Input, Output, Result, Progress>>
   : QueueWithResults<Input, Output, Result, Progress>;
 
 /** What `cluster.queue` returns with `keepMs`. */

@@ -31,3 +31,31 @@ export interface LenientPromise<Value> extends Promise<any> {
  * double is checked for any string.
  */
 export type Passed<Use extends string, Before, Now extends Before> = { [use: string]: Before; call: Now }[Use];
+
+/**
+ * Options for the client's types, which a program sets once. With `exact: true`, the queues, handles and jobs that calls return
+ * have their `Exact…` types.
+ *
+ * ```ts
+ * declare module '@streambus/client' {
+ *   interface TypeOptions {
+ *     exact: true;
+ *   }
+ * }
+ * ```
+ */
+// biome-ignore lint/suspicious/noEmptyInterface: programs add its members.
+export interface TypeOptions {}
+
+/**
+ * A narrower result has to be an option: after `const all = [queue.work(handler)]`, a program could no longer add a value that
+ * it has declared as `WorkHandle`.
+ */
+export type IfExact<Lenient, Exact extends Lenient> = TypeOptions extends { readonly exact: true } ? Exact : Lenient;
+
+/** Like {@link Passed}, for a result that is exact only with the option. */
+export type Returned<Use extends string, Lenient, Exact extends Lenient> = Passed<
+  Use,
+  Lenient,
+  IfExact<Lenient, Exact>
+>;

@@ -1,10 +1,21 @@
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { root } from '../src/root.ts';
 import { findReceivedAny } from '../src/types/find-any.ts';
 
-it('the client returns no any, and passes none to a callback', () => {
-  expect(findReceivedAny(join(root, 'packages/client/src/index.ts'))).toEqual([]);
+const client = join(root, 'packages/client/src/index.ts');
+
+it('with the type option exact, the client returns no any, and passes none to a callback', async () => {
+  await using directory = await makeTemporaryDirectory();
+  const [program, from] = [join(directory.path, 'exact.mts'), JSON.stringify(client)];
+  await writeFile(program, `export * from ${from};\ndeclare module ${from} { interface TypeOptions { exact: true } }`);
+  expect(findReceivedAny(program)).toEqual([]);
+  // The same program without the option shows that the search reaches the client.
+  await writeFile(program, `export * from ${from};`);
+  const members = new Set(findReceivedAny(program).map((path) => path.split('.').at(-1)));
+  expect([...members].sort()).toEqual(['result', 'scheduledAt', 'setConcurrency']);
 });
 
 it('finds an any in results and in the arguments of callbacks, but not in what a program supplies', () => {
