@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { hasProgram, makeTemporaryDirectory, type TemporaryDirectory } from '@streambus-testing/harness';
@@ -68,7 +68,12 @@ describe.skipIf(!canRun)(
         join(outer, 'page.sh'),
         `${prelude}\n${scriptOf(steps, plans[path] ?? {}, common)}\necho; echo the end`,
       );
-      expect(await runIn({ directory }, 'unshare', ...namespaces, 'bash', '../page.sh')).toMatch(/^the end$/m);
+      const output = await runIn({ directory }, 'unshare', ...namespaces, 'bash', '../page.sh');
+      expect(output).toMatch(/^the end$/m);
+      const served = globSync(join(outer, '**/serve-*.log')).map((log) => readFileSync(log, 'utf8'));
+      const warnings = [output, ...served].flatMap((text) => text.match(/^.*(\bSB_[A-Z]|StreamBusWarning).*$/gm) ?? []);
+      const { shownWarnings = [] } = plans[path] ?? {};
+      expect(warnings.filter((line) => !shownWarnings.some((code) => line.includes(code)))).toEqual([]);
     });
   },
 );

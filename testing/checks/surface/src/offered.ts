@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { apiRoutes } from '@streambus/console';
 import { offeredCommands } from './commands.ts';
@@ -22,6 +24,13 @@ export async function readOffered(listed: Surface): Promise<Surface> {
     await offeredConfiguration(root),
     await offeredByBroker(root, routes),
     offeredConsoleApi(apiRoutes),
+    offeredWarnings(),
   ];
   return new Map(parts.flatMap((part) => [...part]));
+}
+
+/** A test of the repository rules keeps this table equal to the codes in the sources. */
+function offeredWarnings(): Surface {
+  const codes = readFileSync(join(root, 'docs/reference/warnings.md'), 'utf8').match(/(?<=^\| `)SB_\w+/gm) ?? [];
+  return new Map(codes.map((code) => [`warning ${code}`, new Set()]));
 }

@@ -32,6 +32,7 @@ describe('what users can rely on', () => {
     'api Produce v3',
     'metric streambus_requests_total counter',
     'route /health/live',
+    'warning SB_UNKNOWN_OPTION',
     'console DELETE /topics/*',
     'console GET /topics result.topics[].name:string',
     'registry GET /subjects',

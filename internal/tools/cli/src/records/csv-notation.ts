@@ -13,10 +13,10 @@ import type { RecordContent } from './record.ts';
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** Export-Csv of Windows PowerShell writes the type of its objects above the header. */
-export const typeLine = /^#TYPE [\w.`]+(?:[#+][^,;\t|]*)?$/;
+export const typeLine: RegExp = /^#TYPE [\w.`]+(?:[#+][^,;\t|]*)?$/;
 
 /** Spreadsheet programs use such a line to declare the separator. */
-export const separatorLine = /^("?)sep=(.)\1$/;
+export const separatorLine: RegExp = /^("?)sep=(.)\1$/;
 
 /** How far below the header a table is looked for, in case the header is a title. */
 const maxLeadingRows = 10;
