@@ -1,21 +1,18 @@
-const empty = 0xc15d_213a_a4d7_a795n;
+/** The reflected polynomial, which is also the initial value (Avro specification, "Schema Fingerprints"). */
+const polynomial = { high: 0xc15d_213a, low: 0xa4d7_a795 };
 
-let table: BigUint64Array | undefined;
-
-function createTable(): BigUint64Array {
-  return BigUint64Array.from({ length: 256 }, (_, index) => {
-    let value = BigInt(index);
-    for (let bit = 0; bit < 8; bit++) value = (value >> 1n) ^ (value & 1n ? empty : 0n);
-    return value;
-  });
-}
-
-/** CRC-64-AVRO, the fingerprint of Avro's single-object encoding. */
+/** CRC-64-AVRO, the fingerprint of Avro's single-object encoding. The register has two halves, because each step on a bigint allocates. */
 export function rabinFingerprint(text: string): bigint {
-  table ??= createTable();
-  let value = empty;
+  let { high, low } = polynomial;
   for (const byte of new TextEncoder().encode(text)) {
-    value = (value >> 8n) ^ (table[Number((value ^ BigInt(byte)) & 0xffn)] as bigint);
+    for (let bit = 0; bit < 8; bit++) {
+      const carries = ((low ^ (byte >> bit)) & 1) === 1;
+      low = (low >>> 1) | (high << 31);
+      high >>>= 1;
+      if (!carries) continue;
+      low ^= polynomial.low;
+      high ^= polynomial.high;
+    }
   }
-  return value;
+  return (BigInt(high >>> 0) << 32n) | BigInt(low >>> 0);
 }
