@@ -1,4 +1,5 @@
-import { afterEach, describe, expect, it } from 'vitest';
+import { getDefaultAutoSelectFamily, setDefaultAutoSelectFamily } from 'node:net';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { Connection, Listener } from '../ports/network.ts';
 import { type Deferred, defer } from '../tools/waiting.ts';
 import { freePort } from './free-port.ts';
@@ -83,4 +84,16 @@ describe('connecting to a name', () => {
     giveUp.abort();
     await expect(attempt).rejects.toMatchObject({ code: 'NETWORK_CLOSED' });
   });
+});
+
+it.each([true, false])("connects to a name if Node's family autoselection is %s", async (isOn) => {
+  const before = getDefaultAutoSelectFamily();
+  setDefaultAutoSelectFamily(isOn);
+  onTestFinished(() => setDefaultAutoSelectFamily(before));
+  const network = createNodeNetwork({ resolve: async () => ['127.0.0.1'] });
+  const listener = await network.listen({ host: '127.0.0.1', port: 0 }, (accepted) => accepted.destroy());
+  onTestFinished(() => listener.close());
+  const connection = await network.connect({ host: 'broker-2', port: listener.address.port }, { timeoutMs: 60_000 });
+  expect(connection.remoteAddress).toEqual(listener.address);
+  connection.destroy();
 });

@@ -136,11 +136,11 @@ function connectToOne(
       port: address.port,
       noDelay: true,
       allowHalfOpen: true,
-      lookup: (_host, _options, callback) => {
-        callback(
-          null,
-          addresses.map((found) => ({ address: found, family: loadNet().isIP(found) })),
-        );
+      lookup: (_host, { all }, callback) => {
+        const found = addresses.map((one) => ({ address: one, family: loadNet().isIP(one) }));
+        // Without family autoselection, Node asks for a single address.
+        if (all === true || found[0] === undefined) callback(null, found);
+        else callback(null, found[0].address, found[0].family);
       },
     });
     const settle = (): void => {
