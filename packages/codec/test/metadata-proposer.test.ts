@@ -12,7 +12,7 @@ import {
   type MetadataCommand,
   type MetadataStateMachine,
 } from '@streambus/metadata';
-import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
+import { defer, StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 
@@ -201,4 +201,14 @@ describe('proposing metadata to a replicated log', () => {
     expect(store.state.version).toBe(2);
     store.close();
   });
+});
+
+it('passes a read barrier only when the log has, and fails with it', async () => {
+  const [clock, barrier] = [createManualClock(), defer<void>()];
+  const proposer = createMetadataProposer({ ...createTestLog(), readBarrier: () => barrier.promise });
+  const passed = proposer.readBarrier({ signal: new AbortController().signal });
+  await clock.settle();
+  expect(await Promise.race([passed, 'waiting'])).toBe('waiting');
+  barrier.reject(new NodeFailure('NOT_LEADER'));
+  await expect(passed).rejects.toMatchObject({ code: 'NOT_LEADER' });
 });

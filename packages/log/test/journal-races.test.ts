@@ -160,3 +160,19 @@ it.each([0, 2, 4].flatMap((count) => [false, true].map((wants) => [count, wants]
     }
   },
 );
+
+it('frames that are written during a sync are not durable when it ends', async () => {
+  const bench = await new Bench().start();
+  const log = await bench.open('a', { sync: { kind: 'interval', intervalMs: 100 } });
+  appendFrames(log, 1);
+  await bench.clock.until(log.flush());
+  const held = holdSyncs(bench);
+  appendFrames(log, 1);
+  await bench.clock.advance(200);
+  appendFrames(log, 1);
+  await bench.clock.advance(200);
+  expect([held.length, log.writtenEndOffset, log.durableEndOffset]).toEqual([1, 3, 1]);
+  held[0]?.();
+  await bench.clock.settle();
+  expect(log.durableEndOffset).toBe(2);
+});

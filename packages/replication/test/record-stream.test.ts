@@ -27,6 +27,8 @@ interface Bench extends Pick<Replicas, 'clock'> {
   readonly streamed: number[];
   /** While it is there, the follower's disk syncs nothing. */
   disk: Promise<void> | undefined;
+  /** While it is there, the follower's disk writes, but no sync ends. */
+  syncs?: Promise<void>;
   /** Stalls the leader's journal. */
   journal?: Promise<void>;
   isConnected: boolean;
@@ -48,7 +50,10 @@ async function createBench({ maxStreamedBytes = 8 * 1024 * 1024 } = {}): Promise
   const follower = await open(2, {
     disk: createMemoryDisk({
       directories: ['/data'],
-      beforeOperation: ({ kind }) => (kind === 'sync' || kind === 'write' ? bench.disk : undefined),
+      beforeOperation: ({ kind }) => {
+        if (kind === 'sync') return bench.disk ?? bench.syncs;
+        return kind === 'write' ? bench.disk : undefined;
+      },
     }),
   });
   let listener: LeaderStreamListener | undefined;
@@ -244,4 +249,20 @@ describe('a record stream', () => {
     expect(() => server.receive(2, new Uint8Array(3))).toThrow(RangeError);
     await clock.until(leader.whenAcknowledged(send(leader, ['a'])));
   });
+});
+
+it('a follower reports streamed records as safe only once they are synced', async () => {
+  const bench = await createBench();
+  const { clock, leader, follower } = bench;
+  send(leader, ['synced']);
+  await clock.advance(10);
+  const synced = defer<void>();
+  bench.syncs = synced.promise;
+  send(leader, ['written']);
+  await clock.advance(500);
+  const offsets = () => [follower.logEndOffset, follower.safePosition(1)?.safeEndOffset, leader.highWatermark];
+  expect(offsets()).toEqual([2, 1, 1]);
+  synced.resolve();
+  await clock.advance(10);
+  expect(offsets()).toEqual([2, 2, 2]);
 });

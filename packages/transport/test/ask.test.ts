@@ -2,7 +2,7 @@ import { createNodeNetwork, createNodeTls, freePort, nodeClock, nodeRandom } fro
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import { ask, createTransport, defineChannel, jsonCodec, type TransportOptions } from '@streambus/transport';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { longTimeouts } from './support/long-timeouts.ts';
 import { ca, startTlsNode } from './tls/tls-node.ts';
 
@@ -84,6 +84,19 @@ describe('one-off requests from clients that are not peers', () => {
     expect(new TextDecoder().decode(await askWith(ca))).toBe('hello node-4');
     const foreign = createCertificateAuthority({ name: 'Foreign authority' });
     await expect(askWith(foreign)).rejects.toMatchObject({ code: 'TRANSPORT_UNANSWERED', retriable: false });
+  });
+
+  it('over TLS are not sent to a node that trusts the client, but that the client does not trust', async () => {
+    const answer = vi.fn(async () => encode('hello'));
+    await using node = await startTlsNode({ nodeId: 1, answer });
+    const foreign = createCertificateAuthority({ name: 'Foreign authority' }).issue({ names: ['node-4'] });
+    const credentials = { ...ca.issue({ names: ['node-4'] }), authorities: foreign.authorities };
+    const asked = ask(
+      { address: node.asPeer.address, question: encode('secret'), timeoutMs, credentials },
+      { clock: nodeClock, network, tls: createNodeTls() },
+    );
+    await expect(asked).rejects.toMatchObject({ code: 'TRANSPORT_UNANSWERED', retriable: false });
+    expect(answer).not.toHaveBeenCalled();
   });
 
   it('fail if they are too long, would leave the machine without TLS, or reach no listener', async () => {

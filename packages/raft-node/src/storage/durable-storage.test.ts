@@ -1,4 +1,14 @@
-import { type Entry, EntryType, type HardState, logIndex, nodeId, noLimit, type Storage, term } from '@streambus/raft';
+import {
+  type Entry,
+  EntryType,
+  type HardState,
+  logIndex,
+  nodeId,
+  noLimit,
+  noNode,
+  type Storage,
+  term,
+} from '@streambus/raft';
 import { silentLogger } from '@streambus/runtime';
 import {
   createManualClock,
@@ -89,6 +99,36 @@ describe('a durable storage', () => {
       }
     },
   );
+
+  it('has every term and vote that it has reported as durable, also without entries', async () => {
+    const disk = createMemoryDisk();
+    // A node often learns a term first, and votes in it later.
+    for (const [at, vote] of [
+      [2, 0],
+      [2, 3],
+      [3, 3],
+      [4, 0],
+      [4, 2],
+    ] as const) {
+      const { storage, clock } = await open(disk);
+      const hardState = { term: term(at), vote: vote === 0 ? noNode : nodeId(vote), commit: logIndex(1) };
+      await clock.until(new Promise<void>((resolve) => storage.append({ entries: [], hardState }, resolve)));
+      disk.crash('unsynced');
+      const again = await open(disk);
+      expect(again.storage.view.initialState().hardState).toEqual(hardState);
+      await again.clock.until(again.storage.close());
+    }
+  });
+
+  it('stores no commit index beyond the entries that are stored with it', async () => {
+    const disk = createMemoryDisk();
+    const { storage, clock } = await open(disk);
+    const entries = [{ index: logIndex(2), term: term(1), type: EntryType.normal, data: new Uint8Array() }];
+    const hardState = { term: term(1), vote: nodeId(1), commit: logIndex(5) };
+    await clock.until(new Promise<void>((resolve) => storage.append({ entries, hardState }, resolve)));
+    disk.crash('unsynced');
+    expect((await open(disk)).storage.view.initialState().hardState.commit).toBe(2);
+  });
 
   it('writes one record at a time, and joins to the next what comes meanwhile', async () => {
     const disk = createMemoryDisk();
