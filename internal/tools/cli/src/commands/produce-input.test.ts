@@ -226,13 +226,15 @@ it.each([
 
 it.each([
   ['Customer report\n', 'name;city\nAnn;Rome\nBo;Oslo\n'],
-  ['Sales\r\n', 'item,price\r\ntea,2.5'],
+  ['Sales\r\n', 'item,price\r\ntea,2.5\r\nrice,1'],
   ['Sales,,\n,,\n', 'item,price,note\ntea,2,"a\nb"\n'],
-  ['Sales, Q1\n', 'item;price\ntea;2,5\n'],
-  ['Sales, Q1\n', 'item,price,count\ntea,2,5\n'],
-  ['"Sales; all"\nExported by Ann\n', '"id"|"city"\n"x"|"Rome"\n'],
+  ['Sales, Q1\n', 'item;price\ntea;2,5\nrice;1\n'],
+  ['Sales, Q1\n', 'item,price,count\ntea,2,5\nrice,1,3\n'],
+  ['"Sales; all"\nExported by: Ann\n', '"id"|"city"\n"x"|"Rome"\n'],
   ['Kunden\n\n', 'Vorname\tStadt\nAnn\tRom\n'],
-  ['Liste aller Kunden\n', 'Vorname;Stadt\nAnn;Rom\n'],
+  ['Liste aller Kunden;\n;\n', 'Vorname;Stadt\nAnn;Rom\n'],
+  ['# Exported: today\n# Source: shop\n', 'first;last\nAnn;Lee\n'],
+  ['Customer report,\nAll regions,\n', 'id,city\n1,Rome\n2,Oslo\n'],
 ])('skips the CSV title %j above %j', async (title, table) => {
   const { values } = await read('a.csv', table, { csv: true });
   const warnings = [expect.stringContaining(`--skip-lines ${title.split('\n').length - 1}`)];
@@ -252,6 +254,28 @@ it('refuses a first line that may be a title or a header, unless an option decid
 });
 
 it.each([
+  'Tags of article\nred|big\nblue|small\ngreen|tall',
+  'Liste aller Kunden\nVorname;Stadt\nAnn;Rom',
+  'Product tags\n\nred;big\nblue;small',
+  'Sort keys\nname;asc\nprice;desc',
+  'Customer report\nname;city',
+  'Customer report\nname;city\nAnn\nBo\nCy;Rome',
+  'address\nMain Street,Springfield\nElm Street,12',
+  'tags\nred;blue\n1;2',
+  'name,,\nAnn,Berlin,none\nBob,Paris,42',
+  'product\nBlue shirt\nRed hat\nShoes, black\nSocks, 3',
+  'product\nBlue shirt\nShoes,black\nSocks,3\nHats,4',
+])('skips no row of %j, and names both options', async (text) => {
+  for (const each of [text, text.replace(/^./, (letter) => letter.toUpperCase())])
+    await expect(read('a.csv', each, { csv: true })).rejects.toThrow(/--skip-lines \d .* --separator '.'/);
+});
+
+it.each([
+  'path\nusers;id\norders;total',
+  'message\nlogin ok\nlogin failed;bad id',
+  'Log message\nlogin ok\nlogin failed;bad id',
+  'tags\nred;big\nblue;small',
+  'tags\n\nred;big\nblue;small',
   'tags\na|b\nc|d',
   'Tags of products\na;b\nc;a',
   'tags\na;b\nc;d;e',
@@ -272,4 +296,12 @@ it.each(['a,b\n1,2\n3', 'a,b\r1,2\r3', 'Sales\nid;b\n1;2\n3', Buffer.from('\ufef
 it('sends a last CSV row that is complete, has a line end, or follows other short rows', async () => {
   for (const text of ['a,b\n1,2\n3,', 'a,b\n1,2\n3\n', 'a,b\n1\n3', 'a,b\n1\n3,4'])
     expect((await read('a.csv', text, { csv: true })).values).toHaveLength(2);
+});
+
+it.each([
+  ['1,a,3', [expect.stringContaining('line 1 is read as the header')]],
+  ['0,1,2', []],
+  ['id,2025,2026', []],
+])('warns if the CSV header %s looks like data', async (header, warnings) => {
+  expect((await read('a.csv', `${header}\n7,b,4\n`, { csv: true })).warnings).toEqual(warnings);
 });

@@ -161,7 +161,7 @@ function reportTitle(
   options: ReadOptions,
   warn: Reading['warn'],
 ): void {
-  const choice = `--skip-lines ${lines} skips the title, and --separator '${otherSeparator}' reads it as the header`;
+  const choice = `--skip-lines ${lines} skips the title, and --separator '${otherSeparator}' reads each line as one cell`;
   const problem = `${source} ${isCertain ? 'has' : 'may have'} a title above a header in line ${lines + 1}; ${choice}`;
   if (!isCertain || options.strict) throw new CliError('CLI_FAILED', problem);
   warn?.(
@@ -279,7 +279,8 @@ export function createRecordReader(
   const { fromJson, csv, key, keyField, partition } = options;
   checkCombination(options);
   const readJson = options.newTimestamps ? readWithoutTimestamp : readJsonLine;
-  const csvReader = csv === true ? createCsvReader(options, doubt) : undefined;
+  const csvReader =
+    csv === true ? createCsvReader(options, doubt, (code, problem) => warn?.(problem, code)) : undefined;
   const text = csvReader?.read ?? (fromJson === true ? readJson : createTextReader(toNotation(options)));
   const keyed = keyField === undefined ? text : withKeyField(text, keyField);
   const common = (options.header ?? []).map(([name, value]) => [Buffer.from(name), Buffer.from(value)] as const);

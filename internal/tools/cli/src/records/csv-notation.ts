@@ -78,7 +78,7 @@ export interface CsvReader {
 }
 
 /** Makes a JSON object of each row, with the fields of the header. Every value is a string, so that `0012` and long ids stay as they are. */
-export function createCsvReader(options: CsvOptions = {}, doubt: Doubt = refuse): CsvReader {
+export function createCsvReader(options: CsvOptions = {}, doubt: Doubt = refuse, warn?: Doubt): CsvReader {
   /** The lines of a row that has not ended, because a quote is open. */
   const pending: string[] = [];
   let pendingBytes = 0;
@@ -101,6 +101,11 @@ export function createCsvReader(options: CsvOptions = {}, doubt: Doubt = refuse)
     const separator = named ?? commonestSeparator(text);
     const names = splitRow(text, separator, false);
     if (names?.some(isFilled)) header = toHeader(text, separator, names);
+    if (header !== undefined && looksLikeData(header))
+      warn?.(
+        'SB_CSV_NUMERIC_HEADER',
+        'is read as the header, but begins with a number; if it is data, add a header above it',
+      );
     return names !== undefined;
   };
   const checkLeadingRow = (known: Header, text: string): void => {
@@ -203,6 +208,11 @@ function toHeader(text: string, separator: string | undefined, cells: readonly C
   if (twice !== undefined) throw new Error(`is the header, and has the column ${JSON.stringify(twice)} twice`);
   const isPadded = separator !== undefined && withoutQuotedCells(text).includes(`${separator} `);
   return { text, separator, isPadded, names };
+}
+
+/** Later columns are often named after years, and pandas numbers unnamed columns from 0. */
+function looksLikeData({ names }: Header): boolean {
+  return /^-?\d[\d.:/ -]*$/.test(names[0] ?? '') && names.some((name, index) => name !== String(index));
 }
 
 function readRow(header: Header, text: string, doubt: Doubt): readonly Cell[] | undefined {

@@ -1,7 +1,7 @@
 // Finds a title above the header of a CSV file. The same lines could be a single column of lists such as `a;b`, so a
-// title is skipped only with evidence for it.
+// title is skipped only if the header stands out from the rows below it, or the layout sets the title apart.
 import { type CsvOptions, separatorLine, typeLine } from './csv-notation.ts';
-import { commonestSeparator, countColumns, endsWithinQuotes, roughCells, separatorsIn } from './csv-separators.ts';
+import { commonestSeparator, countColumns, endsWithinQuotes, roughCells } from './csv-separators.ts';
 import type { Line } from './lines.ts';
 
 export interface Title {
@@ -40,8 +40,12 @@ const maxAwaitedTitleRows = 3;
 const columnName = /^[\p{L}_#](?!.*(?:@|:\/\/))/u;
 const commonColumnName = /^(?:\w+[ _])?(?:id|name|date)$/i;
 const numberOrDate = /^[-+\p{Sc}]?\d[\d.,:/ TZ+%-]*$/u;
-/** A comment, a label with its value, words with a year, or at least three words. */
-const sentence = /^#|: | \d{4}|\S \S+ \S/;
+const identifier = /^[\p{Ll}_]\S*$/u;
+const lowercaseWords = /^[\p{Ll} _.-]*$/u;
+/** It has several words, because some programs write a header as `# name`. */
+const comment = /^# ?\S+ \S/;
+/** A label with its value, or words with a year. */
+const exportDetail = /: | \d{4}/;
 
 /** Passes all lines on, and calls `onTitle` before those of a title. */
 export async function* withTitleSearch(
@@ -75,9 +79,10 @@ export async function* withTitleSearch(
 
 /** The next row of a pipe may take long, so it is awaited only below what looks like a title. */
 function isUndecided(rows: readonly Row[], options: CsvOptions): boolean {
-  if (rows.length < 2 || findTables(rows, options).some(({ below }) => below.length === 0)) return true;
-  const isTitleRow = ({ text }: Row, at: number): boolean =>
-    separatorsIn(text).length === 0 && (at === 0 ? text.includes(' ') : sentence.test(text));
+  const needsRow = (table: Table): boolean => table.below.length < (classify(table) === 'ambiguous' ? 2 : 1);
+  if (rows.length < 2 || findTables(rows, options).some(needsRow)) return true;
+  const isTitleRow = ({ text }: Row): boolean =>
+    text.includes(' ') && roughCells(text, commonestSeparator(text) ?? ',').length === 1;
   return rows.length <= maxAwaitedTitleRows && rows.every(isTitleRow);
 }
 
@@ -122,34 +127,63 @@ function isProse(text: string, separator: string): boolean {
 }
 
 function toTitle(table: Table): Title | undefined {
-  const evidence = weighEvidence(table);
-  if (evidence === 'none') return undefined;
+  const kind = classify(table);
+  if (kind === 'column') return undefined;
   return {
     lines: table.header.at,
-    isCertain: evidence === 'strong',
+    isCertain: kind === 'title',
     otherSeparator: table.separator === ',' ? ';' : ',',
   };
 }
 
-function weighEvidence({ above, header, below, separator }: Table): 'strong' | 'weak' | 'none' {
+/** Whether the first row is a title, or the header of a single column. */
+function classify(table: Table): 'title' | 'ambiguous' | 'column' {
+  const { above, header, below, separator } = table;
+  const [first = ''] = roughCells(above[0]?.text ?? '', separator);
   const names = roughCells(header.text, separator);
-  const alike = below
+  const rows = below
     .filter(({ text }) => countColumns(text, separator) === countColumns(header.text, separator))
     .map(({ text }) => roughCells(text, separator));
+  const signs = countHeaderSigns(names, rows);
   // Lists vary in length and repeat their items.
-  const repeats = alike.some((cells) => cells.some((cell) => cell !== '' && names.includes(cell)));
-  if (alike.length * 2 < below.length || repeats) return 'none';
+  const repeats = rows.some((cells) => cells.some((cell) => cell !== '' && names.includes(cell)));
+  if (rows.length === 0 || rows.length * 2 < below.length || repeats)
+    return signs > 0 && !identifier.test(first) && (above.length === 1 || isSetApart(table)) ? 'ambiguous' : 'column';
   const areNames = names.every((name) => columnName.test(name));
-  const hasNumbers = (column: number): boolean =>
-    alike.length > 0 && alike.every((cells) => numberOrDate.test(cells[column] ?? ''));
-  if (areNames && names.some((_, column) => hasNumbers(column))) return 'strong';
-  const isPadded = isProse(header.text, separator);
-  if (!isPadded && names.some((name) => commonColumnName.test(name))) return 'strong';
-  if (alike.length === 0 || alike.length < below.length) return 'none';
-  const isSetApart = header.at > (above.at(-1)?.at ?? 0) + 1 && below[0]?.at === header.at + 1;
-  const looksLikeTitle = isSetApart || sentence.test(above[0]?.text ?? '');
-  if (!areNames) return looksLikeTitle && columnName.test(names[0] ?? '') ? 'weak' : 'none';
-  if (looksLikeTitle && !isPadded) return 'strong';
+  if (areNames && !identifier.test(first) && signs >= requiredSigns(table)) return 'title';
+  if (signs > 0 || separator === ',') return 'ambiguous';
+  if (rows.length < below.length || !columnName.test(names[0] ?? '')) return 'column';
+  if (first.includes(' ')) return areNames || isSetApart(table) || exportDetail.test(first) ? 'ambiguous' : 'column';
   // Below a single word, a bar separates the items of a list, and a separator before a space the parts of a sentence.
-  return (separator === '|' || isPadded) && !above[0]?.text.includes(' ') ? 'none' : 'weak';
+  const areLists = identifier.test(first) || separator === '|' || isProse(header.text, separator);
+  return areNames && (!areLists || hasNumberColumn(names, rows)) ? 'ambiguous' : 'column';
+}
+
+type Cells = readonly string[];
+
+/** The signs are a name above several numbers, and a name such as `id` above rows that are not such names too. */
+function countHeaderSigns(names: Cells, rows: readonly Cells[]): number {
+  const hasCommonName =
+    names.some((name) => commonColumnName.test(name)) &&
+    rows.every((cells) => !cells.every((cell) => lowercaseWords.test(cell)));
+  return Number(hasCommonName) + Number(rows.length > 1 && hasNumberColumn(names, rows));
+}
+
+function hasNumberColumn(names: Cells, rows: readonly Cells[]): boolean {
+  return names.some((name, at) => columnName.test(name) && rows.every((cells) => numberOrDate.test(cells[at] ?? '')));
+}
+
+/** The more the rows above a header look like data, the more signs of a header it takes to skip them. */
+function requiredSigns(table: Table): number {
+  const { above, separator } = table;
+  if (above.every(({ text }) => comment.test(text))) return 0;
+  if (!isSetApart(table)) return above.slice(1).every(({ text }) => exportDetail.test(text)) ? 1 : 2;
+  // A blank line may also be a NULL in a column of lists, but those have no commas, tabs or padded header.
+  const isTableLayout = ',\t'.includes(separator) || above[0]?.text.endsWith(separator);
+  return above.length === 1 && isTableLayout && !isProse(table.header.text, separator) ? 0 : 1;
+}
+
+/** Whether there is an empty row above the header, and none below it. */
+function isSetApart({ above, header, below }: Table): boolean {
+  return header.at > (above.at(-1)?.at ?? 0) + 1 && (below[0] === undefined || below[0].at === header.at + 1);
 }
