@@ -1,6 +1,8 @@
 import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { isWindows } from '@streambus/runtime';
-import { useBroker } from '@streambus-testing/broker';
+import { runCommand, useBroker } from '@streambus-testing/broker';
 import { beforeEach, expect, it } from 'vitest';
 
 const test = useBroker({ config: { authorizerClassName: 'StandardAuthorizer', superUsers: 'User:ANONYMOUS' } });
@@ -61,4 +63,37 @@ it.skipIf(isWindows)('prints commands with which bash restores the ACLs, denials
     expect(await run(args)).toMatchObject({ code: 0, stderr: '' });
   }
   expect(await list()).toEqual(before);
+});
+
+it('warns if it removes the denials of several users, or of all, although no user is named', async () => {
+  const warned = (count: string) => ({
+    code: 0,
+    stderr: expect.stringMatching(`of ${count} users.*SB_ACL_DENIALS_REMOVED`),
+  });
+  expect(await run('acls remove --deny read --topic pay')).toMatchObject(warned('2'));
+  await run('acls add * --deny read --topic pay --topic tax');
+  expect((await run('acls remove * --topic tax')).stderr).toMatch(/^to undo/);
+  expect(await run('acls remove --deny read')).toMatchObject(warned('all'));
+});
+
+it.each([
+  ['fails', 1, false],
+  ['is repeated at another address', 0, true],
+])('prints how to undo a removal whose response is lost, and that %s', async (_, code, hasOtherAddress) => {
+  const { bootstrap } = test.broker;
+  let responsesWithAcls = 0;
+  await using proxy = createServer((client) => {
+    const broker = connect(Number(bootstrap.split(':').at(-1)), '127.0.0.1');
+    client.on('error', () => broker.destroy()).pipe(broker);
+    broker.on('data', (bytes) => {
+      // The first such response is the listing.
+      if (bytes.includes('User:ann') && ++responsesWithAcls === 2) client.end();
+      else client.write(bytes);
+    });
+  });
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  const addresses = `127.0.0.1:${(proxy.address() as AddressInfo).port}${hasOtherAddress ? `,${bootstrap}` : ''}`;
+  const stderr = expect.stringMatching(/to undo this.*User:ann --deny read.*User:ann --allow write/s);
+  expect(await runCommand(['acls', 'remove', 'ann', '--bootstrap', addresses])).toMatchObject({ code, stderr });
+  expect(await list()).toHaveLength(2);
 });

@@ -6,6 +6,7 @@ import {
   deleteAcls,
   describeAcls,
 } from '@streambus/client/admin';
+import { fallbackTo } from '@streambus/runtime';
 import {
   type AccessRule,
   clusterResource,
@@ -23,11 +24,11 @@ import { addConnectionOptions, type ConnectionOptions, readConnection } from '..
 import { failAs } from '../client/refusals.ts';
 import { createTransport } from '../client/transport.ts';
 import { textsOption } from '../options/options.ts';
-import { toWarning, warnOrRefuse } from '../options/strict.ts';
+import { warnOrRefuse } from '../options/strict.ts';
 import { type ConfirmOption, confirm } from '../output/confirm.ts';
 import { printResult, type ResultOptions } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
-import { advise } from '../output/warning.ts';
+import { advise, warn } from '../output/warning.ts';
 import { formatUndo } from './acls/undo.ts';
 
 const examples = `
@@ -122,10 +123,13 @@ function defineList(command: Command, context: CliContext): void {
 }
 
 async function findRules(transport: AdminTransport, filters: readonly AclFilter[]): Promise<readonly AccessRule[]> {
-  const found = new Map<string, AccessRule>();
-  for (const filter of filters)
-    for (const rule of inOrder(await describeAcls(transport, filter))) found.set(JSON.stringify(rule), rule);
-  return [...found.values()];
+  const found: (readonly AccessRule[])[] = [];
+  for (const filter of filters) found.push(inOrder(await describeAcls(transport, filter)));
+  return distinct(found.flat());
+}
+
+function distinct(rules: readonly AccessRule[]): readonly AccessRule[] {
+  return [...new Map(rules.map((rule) => [JSON.stringify(rule), rule])).values()];
 }
 
 function defineRemove(command: Command, context: CliContext): void {
@@ -150,15 +154,41 @@ function defineRemove(command: Command, context: CliContext): void {
       const text = rules.length === 0 ? 'there are no such ACLs\n' : `would remove:\n${formatRules(rules)}`;
       return printResult(context, options, rules, text);
     }
-    if (options.yes !== true && filters.some(({ principal, resourceName }) => !principal && !resourceName))
-      await confirmUnnamed(await findMatches(), options, context);
-    const rules = inOrder((await deleteAcls(transport, filters).catch(failAs('cannot remove ACLs'))).flat());
+    const isUnnamed = !options.yes && filters.some(({ principal, resourceName }) => !principal && !resourceName);
+    // A failed or repeated request does not report all that it has removed. A user may be denied the listing, though.
+    const matches = await (isUnnamed ? findMatches() : findMatches().catch(fallbackTo([])));
+    if (isUnnamed) await confirmUnnamed(matches, options, context);
+    const printUndo = (rules: readonly AccessRule[], preface = ''): void => {
+      // The address is spelled out, because the commands may be run in another environment.
+      const bootstrap = connection.bootstrapBrokers.join(',');
+      if (rules.length > 0) context.stderr.write(preface + formatUndo(rules, { ...options, bootstrap }));
+    };
+    const removed = await deleteAcls(transport, filters).catch((thrown: unknown) => {
+      printUndo(matches, 'streambus: the request failed, but may have removed ACLs; ');
+      return failAs('cannot remove ACLs')(thrown);
+    });
+    const rules = inOrder(removed.flat());
     const text = rules.length === 0 ? 'there were no such ACLs\n' : `removed:\n${formatRules(rules)}`;
     printResult(context, options, rules, text);
-    // The address is spelled out, because the commands may be run in another environment.
-    if (rules.length > 0)
-      context.stderr.write(formatUndo(rules, { ...options, bootstrap: connection.bootstrapBrokers.join(',') }));
+    const gone = distinct([...rules, ...matches]);
+    if (user === undefined && !options.yes) warnOfDenials(gone, context);
+    printUndo(gone);
   });
+}
+
+function deniedPrincipals(rules: readonly AccessRule[]): ReadonlySet<string> {
+  return new Set(rules.filter(({ permission }) => permission === 'deny').map(({ principal }) => principal));
+}
+
+function warnOfDenials(removed: readonly AccessRule[], context: CliContext): void {
+  const denied = deniedPrincipals(removed);
+  if (denied.size < 2 && !denied.has('User:*')) return;
+  const count = denied.has('User:*') ? 'all' : denied.size;
+  warn(
+    context,
+    `no user is named, so denials of ${count} users were removed; --yes confirms that`,
+    'SB_ACL_DENIALS_REMOVED',
+  );
 }
 
 /** A removal without a user or a resource is also what an empty shell variable gives. @throws CliError */
@@ -167,7 +197,7 @@ async function confirmUnnamed(
   options: RemoveOptions,
   context: CliContext,
 ): Promise<void> {
-  const denied = new Set(rules.filter(({ permission }) => permission === 'deny').map(({ principal }) => principal));
+  const denied = deniedPrincipals(rules);
   const widensAccess = denied.size > 1;
   if (!widensAccess && options.host?.includes('*') === false) return;
   if (widensAccess || context.stdin.isTTY === true || options.strict === true) {
@@ -176,7 +206,7 @@ async function confirmUnnamed(
     return confirm(context, 'Remove these ACLs?', `this removes ${what} on all resources`);
   }
   const warning = 'removing ACLs of all users on all resources; --strict refuses that, and --yes ends this warning';
-  advise(context, toWarning(warning), 'SB_ACL_BROAD_REMOVAL');
+  warn(context, warning, 'SB_ACL_BROAD_REMOVAL');
 }
 
 function addRuleOptions(command: Command): void {
