@@ -240,3 +240,21 @@ it('acls add warns of a "*" that is not a wildcard, and refuses it with --strict
   expect(await run(`${add} api-*`)).toMatchObject({ code: 0, stderr: expect.stringContaining('--prefixed') });
   for (const name of ['*', 'api- --prefixed']) expect(await run(`${add} ${name} --strict`)).toMatchObject({ code: 0 });
 });
+
+it.each([
+  ['empty', '{}', 2],
+  ['annotated', '{"title":"Hello","description":"sample"}', 2],
+  ['items', '{"order":1,"items":[{"sku":"a"}]}', 2],
+  ['format', '{"order":1,"format":"pdf"}', 2],
+  ['array', '{"title":"Tags","items":{"type":"string"}}', 0],
+  ['open', '{"type":"object","owner":"shop"}', 0],
+])('replaces a real schema without --type json only by another one: %s', async (subject, text, code) => {
+  const register = (schema: string, ...flags: string[]) =>
+    run(['schemas', 'register', subject, fileWith('schema.json', schema), ...flags]);
+  await register('{"type":"object","additionalProperties":false}');
+  await run(`schemas level ${subject} --set none`);
+  expect(await register(text)).toMatchObject({ code });
+  expect(await register(text, '--type', 'json')).toMatchObject({ code: 0 });
+  expect(await register('{"type":"string"}')).toMatchObject({ code: 0 });
+  expect(await register(text)).toMatchObject({ code: 0, stdout: expect.stringContaining('version 2') });
+});

@@ -10,8 +10,8 @@ import { warnOrRefuse } from '../../options/strict.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { warn } from '../../output/warning.ts';
 import {
+  allowsEveryRecord,
   describeOtherJson,
-  hasKeyword,
   parseJson,
   readSchemaFile,
   type TypeOption,
@@ -59,6 +59,7 @@ async function run(subject: string, file: string, options: RegisterOptions, cont
   const problem = options.type === undefined ? describeOtherJson(read) : undefined;
   if (problem !== undefined)
     warnOrRefuse(context, options, `${problem}; --type json confirms it`, 'SB_SCHEMA_WITHOUT_KEYWORDS');
+  const isUnrestricted = options.type === undefined && read.type === 'JSON' && allowsEveryRecord(parseJson(read.text));
   const request = {
     ...read.attributes,
     schema: read.text,
@@ -70,7 +71,11 @@ async function run(subject: string, file: string, options: RegisterOptions, cont
     version,
     warnings = [],
   } = await withRegistry(options, context, `cannot register ${file} for ${subject}`, async (registry) => {
-    if (problem !== undefined && (await mayHaveRealSchema(registry, subject)))
+    if (
+      isUnrestricted &&
+      (await mayHaveRealSchema(registry, subject)) &&
+      !(await hasVersion(registry, subject, request))
+    )
       throw new CliError(
         'CLI_USAGE',
         `${file} allows every record, so it would end the validation of ${subject}; --type json confirms that`,
@@ -90,10 +95,21 @@ async function mayHaveRealSchema(registry: RegistryClient, subject: string): Pro
       'GET',
       path,
     );
-    return schemaType !== 'JSON' || hasKeyword(parseJson(schema));
+    return schemaType !== 'JSON' || !allowsEveryRecord(parseJson(schema));
   } catch (thrown) {
     if (!(thrown instanceof RefusedRequest)) throw thrown;
     return thrown.code !== 40401;
+  }
+}
+
+/** Registering an earlier version again changes nothing. */
+async function hasVersion(registry: RegistryClient, subject: string, request: object): Promise<boolean> {
+  try {
+    await registry.ask('POST', subjectPath(subject), request);
+    return true;
+  } catch (thrown) {
+    if (!(thrown instanceof RefusedRequest)) throw thrown;
+    return false;
   }
 }
 

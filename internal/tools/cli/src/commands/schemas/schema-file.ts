@@ -15,6 +15,10 @@ const avroKinds = new Set<unknown>('record error enum fixed map int long float d
 const keyword =
   /^(?:\$(?:schema|id|ref|dynamicRef|defs)|definitions|type|enum|const|(?:all|any|one)Of|not|if|required|format|pattern|multipleOf|contains|propertyNames|properties|items|dependen(?:cies|tRequired|tSchemas)|(?:min|max)(?:imum|Length)|exclusiveM(?:in|ax)imum|(?:min|max|pattern|prefix|unique|additional|unevaluated)(?:Properties|Items))$/;
 
+/** Keywords that say nothing about an object, and are common names of a record's fields. */
+const fieldLikeKeyword = /^(?:items|format|pattern|contains|(?:min|max)(?:imum|Length|Items))$/;
+const annotation = /^(?:title|description|\$comment|default|examples|deprecated|readOnly|writeOnly|x-.*)$/;
+
 export interface TypeOption {
   readonly type?: keyof typeof typesByOption;
 }
@@ -81,8 +85,16 @@ function unwrap(
   return { text, type, attributes: { references, metadata, ruleSet } };
 }
 
-export function hasKeyword(json: unknown): boolean {
+function hasKeyword(json: unknown): boolean {
   return isJsonObject(json) && Object.keys(json).some((key) => keyword.test(key));
+}
+
+/** Whether a document has no keyword, or is a sample record with a field such as `items` among others. */
+export function allowsEveryRecord(json: unknown): boolean {
+  if (!isJsonObject(json)) return json === true;
+  const keys = Object.keys(json).filter((key) => !annotation.test(key));
+  const keywords = keys.filter((key) => keyword.test(key));
+  return keys.length === 0 || (keywords.length < keys.length && keywords.every((key) => fieldLikeKeyword.test(key)));
 }
 
 /**
