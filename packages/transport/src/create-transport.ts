@@ -191,6 +191,11 @@ class SocketTransport implements BuiltInTransport {
     }
   }
 
+  redial(id: NodeId): void {
+    checkNodeId('id', id);
+    this.#peers.get(id)?.redial();
+  }
+
   setGuests(guests: readonly Peer[], channels: readonly AnyChannel[]): void {
     if (this.#phase !== 'running') throw new TransportError('TRANSPORT_STATE', `setGuests while ${this.#phase}`);
     checkArgument('guests', guests, is.arrayOf(is.object));

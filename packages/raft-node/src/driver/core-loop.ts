@@ -18,7 +18,7 @@ import { EagerElection } from '../election/eager-election.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { ReportProblem } from '../errors/report-problem.ts';
 import { ConditionWaiters } from '../membership/condition-waiters.ts';
-import { FoundingGuard, initialIndex } from '../membership/founding-guard.ts';
+import { FoundingGuard, initialIndex, refusedByGuest } from '../membership/founding-guard.ts';
 import { RemovalWatch } from '../membership/removal-watch.ts';
 import { SettledMembers } from '../membership/settled-members.ts';
 import type { ForwardMessage } from '../messages/forward-message.ts';
@@ -370,6 +370,8 @@ export class CoreLoop {
       logger.error({ peer: by }, `node ${by} ${what}; check its addresses`);
       return;
     }
+    if (isStranger && identity.firstVoters.length === 1 && this.#parts.network?.isGuest(by) === true)
+      throw refusedByGuest(raft.id, by);
     if (isOlderCopy === true) {
       const older = `node ${by} knows a later state of the storage of node ${raft.id}: this directory is an older copy`;
       throw new RaftNodeError(
@@ -553,7 +555,6 @@ function guardFounding(parts: CoreLoopDependencies): FoundingGuard {
     directory: parts.directory,
     lastIndex: () => raft.lastIndex,
     isNew: (id) => network?.isNew(id) === true,
-    isGuest: (id) => network?.isGuest(id) === true,
     term: () => raft.term,
     failures,
     logger,

@@ -13,7 +13,7 @@ import type { PendingProposals } from '../proposals/pending-proposals.ts';
 import type { ReplicaStorage } from '../storage/replica-storage.ts';
 import type { CoreLoop } from './core-loop.ts';
 import type { ReplicaDependencies } from './dependencies.ts';
-import type { RaftNodeSettings } from './settings.ts';
+import { foundsAlone, type RaftNodeSettings } from './settings.ts';
 
 export interface MembershipCallsDependencies {
   readonly settings: RaftNodeSettings;
@@ -134,9 +134,8 @@ export class MembershipCalls {
 
 /** After the loss of its directory, a node that founds a cluster alone could not tell that it had grown. */
 function refuseUnsafeGrowth(changes: readonly MembershipChange[], settings: RaftNodeSettings): void {
-  const { bootstrapQuorum, members, storage, nodeId: self } = settings;
-  const foundsAlone = members.length === 1 && (storage === 'memory' || storage.whenEmpty === 'bootstrap');
-  if (bootstrapQuorum !== 'all' || !foundsAlone || !changes.some(({ type }) => type === 'addLearner')) return;
+  const { bootstrapQuorum, nodeId: self } = settings;
+  if (bootstrapQuorum !== 'all' || !foundsAlone(settings) || !changes.some(({ type }) => type === 'addLearner')) return;
   const why = `node ${self} would found a second cluster if it lost its directory`;
   throw new RaftNodeError(
     'RAFT_NODE_CHANGE_INVALID',

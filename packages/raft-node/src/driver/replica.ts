@@ -49,7 +49,7 @@ import { MembershipCalls } from './membership-calls.ts';
 import { openStorage, restoreOrClose, warnOfIgnoredMembers } from './open-storage.ts';
 import { proposeRules, readSessionOptions } from './proposal-options.ts';
 import { serializable } from './serializable-status.ts';
-import type { RaftNodeSettings } from './settings.ts';
+import { foundsAlone, type RaftNodeSettings } from './settings.ts';
 import { type StopTicker, startTicker } from './ticker.ts';
 
 const maxAppendBytes = 1024 * 1024;
@@ -415,6 +415,7 @@ export class Replica implements RaftNode {
       onFailed: (error) => this.#fail(error),
     });
     const exchange = addressExchangeOf(this);
+    exchange.foundsAlone = this.#settings.storage !== 'memory' && foundsAlone(this.#settings);
     exchange.wasLost = (id) => (knownPeers.marks.forgottenAt(id) ?? Number.POSITIVE_INFINITY) <= forcedAt;
     exchange.wasRemoved = (id) => loop.wasRemoved(nodeId(id));
     exchange.isLost = (id) =>

@@ -140,3 +140,8 @@ function checkTogether(settings: RaftNodeSettings): void {
 function refuse(message: string): never {
   throw invalidOptions(message);
 }
+
+/** Whether the node founds a cluster of one voter when its storage is empty. */
+export function foundsAlone({ members, storage }: RaftNodeSettings): boolean {
+  return members.length === 1 && (storage === 'memory' || storage.whenEmpty === 'bootstrap');
+}

@@ -21,7 +21,6 @@ export interface FoundingGuardDependencies {
   readonly lastIndex: () => number;
   /** Whether this peer is connected and knows no committed entry. */
   readonly isNew: (id: NodeId) => boolean;
-  readonly isGuest: (id: NodeId) => boolean;
   /** The current term. It is 0 until the first election. */
   readonly term: () => number;
   /** The peers that could not be connected yet. */
@@ -32,6 +31,7 @@ export interface FoundingGuardDependencies {
 
 const remedy = "a node is added to a cluster by starting it on an empty directory with whenEmpty 'join'";
 const alternative = 'to begin another one, give all its nodes the same members';
+const optionPath = 'for createRaftNode, whenEmpty is storage.whenEmpty';
 
 /** The index of the first membership. Entries follow it. */
 export const initialIndex = 1;
@@ -104,9 +104,9 @@ export class FoundingGuard {
     const { self, report } = this.#parts;
     const [its, own] = [itsFirstVoters, ownFirstVoters].map(showClusterVoters);
     const message = `node ${peer} belongs to a cluster that began with the voters ${its}, and node ${self} to one that began with ${own}`;
-    // A node that waits for its first voters founds nothing without them, so a guest has no reason to stop it.
-    const isFounding = this.isUndecided || (this.awaited.length > 0 && !this.#parts.isGuest(peer));
-    if (isFounding) throw mismatch(`${message}: ${remedy}; ${alternative}${this.correction}`);
+    const isFounding = this.isUndecided || this.awaited.length > 0;
+    const hint = this.isUndecided ? `; ${optionPath}` : '';
+    if (isFounding) throw mismatch(`${message}: ${remedy}; ${alternative}${this.correction}${hint}`);
     report('error', `${message}; they ignore each other: ${remedy}`, { code: 'SB_RAFT_FOREIGN_CLUSTER', peer });
   }
 
@@ -118,7 +118,7 @@ export class FoundingGuard {
     if (!this.isUndecided || !lastingRefusals.includes(failure)) return;
     const refusal = `node ${peer} at ${address.host}:${address.port} refuses the connection (${failure}: ${detail})`;
     throw mismatch(
-      `node ${this.#parts.self} does not form a cluster of its own by default, because ${refusal}: ${remedy}; ${alternative}`,
+      `node ${this.#parts.self} does not form a cluster of its own by default, because ${refusal}: ${remedy}; ${alternative}; ${optionPath}`,
     );
   }
 
@@ -137,6 +137,16 @@ export class FoundingGuard {
  */
 export function howToCorrect(directory: string, firstVoters: readonly number[]): string {
   return `this node keeps the voters of its first start (${showClusterVoters(firstVoters)}); if those were wrong, stop it, empty ${directory}, and start it again`;
+}
+
+/** A sole founder cannot tell a member of its lost cluster from what is left of a cluster that was discarded. */
+export function refusedByGuest(self: NodeId, guest: NodeId): RaftNodeError {
+  return new RaftNodeError(
+    'RAFT_NODE_IDENTITY_MISSING',
+    `node ${guest}, which is not a member, knows node ${self} with another directory or a later state of it. ` +
+      `If node ${guest} is left over from an earlier cluster, nothing is lost: stop it or set admitsUnknown: () => false, and restart this node on its directory. ` +
+      `Otherwise this node has lost its entries: remove it from the cluster of node ${guest}, and add it again on an empty directory with whenEmpty 'join'`,
+  );
 }
 
 function mismatch(message: string): RaftNodeError {

@@ -11,6 +11,8 @@ import type { Peer } from '@streambus/transport';
  *   send none. After a new mark the introduction is repeated. `isAnswer` is true if it answers the introduction of a
  *   node of another cluster, and is not answered itself. `isNew` is true if the sender knows no committed entry.
  *   `addresses` are those of the sender's connected peers; the introduction is repeated when they change.
+ *   `history` is the evidence that a guest needs (see `historyDigests`); older versions send none. `isProbe` is true
+ *   if the sender only asks to be refused in case the receiver knows it with another storage.
  * - `accept`: the sender accepts the receiver with this storage. `removedAt` is present if the entry at that index has
  *   removed the receiver from the cluster.
  * - `refuse`: the sender knows another storage of the receiver, or a later state of this one, and ignores its messages.
@@ -27,6 +29,8 @@ export type Introduction =
       readonly isAnswer?: boolean;
       readonly isNew?: boolean;
       readonly addresses?: readonly Peer[];
+      readonly history?: readonly string[];
+      readonly isProbe?: boolean;
     }
   | { readonly type: 'accept'; readonly removedAt?: number }
   | {
@@ -48,6 +52,7 @@ const fieldRules = Object.entries({
   knownStorageId: is.string,
   firstVoters: is.arrayOf(is.integer()),
   marks: is.arrayOf(is.string),
+  history: is.arrayOf(is.string),
   removedAt: is.integer(),
 });
 

@@ -1,5 +1,6 @@
 import { is, isJsonObject } from '@streambus/runtime';
 import type { AnyChannel, Peer } from '@streambus/transport';
+import { ProvisionalPeers } from './provisional-peers.ts';
 
 /** Links the peer discovery of a node with its introductions, which carry addresses to and from other nodes. */
 export class AddressExchange {
@@ -17,6 +18,13 @@ export class AddressExchange {
   guestChannels: readonly AnyChannel[] = [];
   /** The connected guests. They neither get addresses nor refer other nodes. */
   readonly guests: Set<number> = new Set();
+  readonly provisional: ProvisionalPeers = new ProvisionalPeers();
+  /** The voters with which the cluster began; empty while they are not known. */
+  firstVoters: () => readonly number[] = () => [];
+  /** Whether this node's options would make it found a cluster alone on an empty directory. */
+  foundsAlone = false;
+  /** These provisional peers have turned out to be strangers. The others may be referred now. */
+  onStrangers: ((ids: readonly number[]) => void) | undefined;
   /** A node has dialed, and was not admitted as a peer. */
   onNotAdmitted: ((peer: Peer) => void) | undefined;
   onTick: (() => void) | undefined;
@@ -24,7 +32,10 @@ export class AddressExchange {
 
   /** @param told - from a peer's JSON */
   receive(from: number, told: unknown): void {
-    if (Array.isArray(told) && !this.isExcluded(from) && !this.guests.has(from)) this.onTold?.(told.filter(isPeer));
+    if (!Array.isArray(told) || this.isExcluded(from) || this.guests.has(from)) return;
+    const peers = told.filter(isPeer);
+    this.provisional.noteReferrals(from, peers);
+    this.onTold?.(peers);
   }
 }
 

@@ -4,11 +4,13 @@ import {
   checkResult,
   defineOptions,
   is,
+  type LogFields,
   type Logger,
   type OptionsReader,
   type SocketAddress,
   silentLogger,
   toError,
+  type WarningCode,
   type WithDefaults,
   warnOnce,
 } from '@streambus/runtime';
@@ -18,6 +20,7 @@ import type { RaftNode } from '../api/raft-node.ts';
 import { invalidOptions } from '../errors/errors.ts';
 import { memberIds } from '../storage/member-ids.ts';
 import { addressExchangeOf } from './address-exchange.ts';
+import { FounderWatch } from './founder-watch.ts';
 import { GuestList } from './guest-list.ts';
 import { parseAddress } from './parse-address.ts';
 import {
@@ -39,10 +42,11 @@ export interface ConnectMembersOptions {
    * is also asked about removed members. A node still needs the transport's `clusterId`, and with TLS a valid
    * certificate. An admitted node can propose entries and membership changes.
    *
-   * Default: such a node is only a guest, unless this node knows no other node yet. A guest cannot propose, read or use
-   * the application's channels. But it may be a member that this node does not know yet. So it can stop a sole or new
-   * voter that it knows with another directory, and it can lead a node that has had no leader for two election
-   * timeouts. With this option there are no guests.
+   * Default: such a node is only a guest, which cannot propose, read or use the application's channels. If it shows
+   * that it has met a member that this node has met, it can lead this node after two election timeouts without a leader.
+   * Any guest can stop a sole founder that has never met a member, by reporting that it knows it with another directory.
+   * A joining node without other nodes in `peers` admits all nodes until it has joined. With this option there are no
+   * guests.
    */
   readonly admitsUnknown?: (node: UnknownNode) => boolean;
   /** Reads a member's address. Default: `host:port`, with an IPv6 address in brackets. */
@@ -91,7 +95,7 @@ export function connectMembers(
   checkArgument('node', node, is.withMethods('a RaftNode', 'status', 'subscribe'));
   const { peers: configured, admitsUnknown, parse, logger } = readOptions(options);
   const exchange = addressExchangeOf(node);
-  const { wasLost, isLost } = exchange;
+  const { wasLost, isLost, provisional } = exchange;
   const peers = configured.filter(({ id }) => !wasLost(id));
   /** The configured addresses of lost members. They may be the originals', so a recorded address replaces them. */
   const withheld = configured.filter(({ id }) => wasLost(id));
@@ -116,20 +120,30 @@ export function connectMembers(
   const admits = (unknown: UnknownNode): boolean => {
     const { nodeId, members } = node.status();
     const ids = memberIds(members);
-    if (unknown.isReferred || ids.some((id) => id === unknown.id)) return true;
-    if (admitsUnknown !== undefined) return admitsUnknown(unknown);
     // A node that waits to be added has no other way to learn of its cluster.
-    return ids.length === 0 && configured.every(({ id }) => id === nodeId);
+    const admitsAll = admitsUnknown === undefined && ids.length === 0 && configured.every(({ id }) => id === nodeId);
+    if (admitsAll || (unknown.isReferred && !provisional.isEmpty)) provisional.add(unknown.id);
+    if (admitsAll || unknown.isReferred || ids.some((id) => id === unknown.id)) return true;
+    return admitsUnknown === undefined ? false : admitsUnknown(unknown);
   };
-  let hasWarned = false;
+  const checkProvisional = (): void => {
+    const { nodeId, leader, members } = node.status();
+    const ids = memberIds(members);
+    // Until the applied entries name the leader, it would be taken for a stranger.
+    if (ids.includes(nodeId) && ids.includes(leader)) exchange.onStrangers?.(provisional.takeStrangers(ids));
+  };
+  const warned = new Set<WarningCode>();
+  const warn = (message: string, fields: LogFields & { code: WarningCode }): void => {
+    if (warned.has(fields.code)) return;
+    warned.add(fields.code);
+    if (logger === silentLogger) warnOnce(message, fields.code);
+    else logger.warn(fields, message);
+  };
   const onStranger = (id: number): void => {
-    if (hasWarned) return;
-    hasWarned = true;
     const message = `node ${id} may not connect, because it is not a member; add it with changeMembership, or admit it with admitsUnknown`;
-    const code = 'SB_RAFT_UNKNOWN_NODE';
-    if (logger === silentLogger) warnOnce(message, code);
-    else logger.warn({ peer: id, code }, message);
+    warn(message, { peer: id, code: 'SB_RAFT_UNKNOWN_NODE' });
   };
+  const founder = new FounderWatch({ node, transport, exchange, warn });
   const guests = new GuestList({ transport, exchange, logger, onStranger });
   exchange.onNotAdmitted = admitsUnknown === undefined ? (peer) => guests.add(peer) : undefined;
   exchange.isExcluded = (id) => exchange.wasRemoved(id) && !admitsRemoved(admitsUnknown, id);
@@ -143,6 +157,8 @@ export function connectMembers(
   const excludedTicks = new Map<number, number>();
   exchange.onTick = () => {
     guests.onTick();
+    founder.onTick();
+    if (!provisional.isEmpty) checkProvisional();
     if (admitsUnknown === undefined) return;
     for (const id of [...recorded.keys()]) {
       const ticks = exchange.isExcluded(id) ? (excludedTicks.get(id) ?? 0) + 1 : 0;

@@ -15,9 +15,10 @@ const waitElectionTimeouts = 2;
 /**
  * Decides which Raft messages of guests reach the core.
  *
- * A guest is a node that this one does not know as a member. It may be a stranger, or a member whose addition this
- * node has missed, and only the log can tell. So a node has to vote for guests and accept their entries (Raft
- * dissertation, section 4.1). It does so only once the nodes that it knows have failed to provide a leader.
+ * A guest is a node that this one does not know as a member. If it has shown a shared history in its introduction, it
+ * may be a member whose addition this node has missed, and only the log can tell. So a node has to vote for it and
+ * accept its entries (Raft dissertation, section 4.1). It does so only once the nodes that it knows have failed to
+ * provide a leader.
  */
 export class GuestGate {
   readonly #waitTicks: number;

@@ -18,6 +18,7 @@ class Pair {
   begin(id: number, storageId: string, knownPeers = createKnownPeersInMemory()): Introductions {
     const self = nodeId(id);
     const introductions = new Introductions({
+      self,
       storageId,
       knownPeers,
       isMember: () => true,

@@ -1,12 +1,14 @@
-import type { NodeId } from '@streambus/raft';
+import { type NodeId, nodeId } from '@streambus/raft';
 import { fallbackTo, type Logger, reportIfProgrammingError } from '@streambus/runtime';
 import type { Peer } from '@streambus/transport';
 import type { Introduce, Introduction, Refusal } from '../messages/introduction.ts';
 import type { KnownPeers } from '../storage/known-peers.ts';
 import { hasMark } from '../storage/storage-marks.ts';
 import type { AddressExchange } from './address-exchange.ts';
+import { historyDigests, sharesHistory } from './shared-history.ts';
 
 export interface IntroductionsDependencies {
+  readonly self: NodeId;
   /** The storage id of this node. */
   readonly storageId: string;
   /**
@@ -48,6 +50,11 @@ export interface IntroductionsDependencies {
 
 /** The state of one connection. */
 interface Acquaintance {
+  /**
+   * A guest that has not shown a shared history. It is not accepted, and gets no introduction, because this node's
+   * storage id would serve it as evidence for other members.
+   */
+  isUnverified: boolean;
   acceptedHere: boolean;
   acceptedThere: boolean;
   firstVoters: readonly number[];
@@ -82,6 +89,7 @@ export class Introductions {
     this.#parts = parts;
     this.#firstVoters = parts.firstVoters.length > 0 ? parts.firstVoters : parts.knownPeers.marks.joinedCluster;
     this.#sentAddresses = parts.addresses.connected;
+    parts.addresses.firstVoters = () => this.#firstVoters;
   }
 
   /** Whether messages of this peer are accepted. */
@@ -100,20 +108,16 @@ export class Introductions {
     return this.isIntroduced(id) && this.#connected.get(id)?.latest?.isNew === true;
   }
 
-  /**
-   * Whether a guest may belong to this node's cluster. A node that joins has no first voters of its own to compare, and
-   * goes by those of its peers.
-   */
-  mayBeMember(guest: NodeId): boolean {
-    if (!this.isIntroduced(guest)) return false;
-    if (this.#firstVoters.length > 0) return true;
-    const claimed = this.#connected.get(guest)?.firstVoters ?? [];
-    const { guests } = this.#parts.addresses;
-    return [...this.#connected].every(([id, { firstVoters }]) => guests.has(id) || !differ(firstVoters, claimed));
+  /** Whether this is a guest that belongs to no cluster yet. */
+  waitsToJoin(id: NodeId): boolean {
+    const { isUnverified, latest } = this.#connected.get(id) ?? {};
+    return isUnverified === true && latest !== undefined && latest.firstVoters === undefined;
   }
 
   onUp(id: NodeId): void {
+    const isUnverified = this.#parts.addresses.guests.has(id);
     this.#connected.set(id, {
+      isUnverified,
       acceptedHere: false,
       acceptedThere: false,
       firstVoters: [],
@@ -121,7 +125,7 @@ export class Introductions {
       isRefused: false,
       unwritten: undefined,
     });
-    this.#introduce(id, false);
+    if (!isUnverified) this.#introduce(id, false);
   }
 
   onDown(id: NodeId): void {
@@ -131,7 +135,8 @@ export class Introductions {
   receive(from: NodeId, introduction: Introduction): void {
     const acquaintance = this.#connected.get(from);
     if (acquaintance === undefined) return;
-    if (introduction.type === 'refuse') this.#refused(from, acquaintance, introduction);
+    if (acquaintance.isUnverified) this.#receiveUnverified(from, acquaintance, introduction);
+    else if (introduction.type === 'refuse') this.#refused(from, acquaintance, introduction);
     else if (introduction.type === 'introduce') {
       acquaintance.latest = introduction;
       acquaintance.unwritten = undefined;
@@ -174,12 +179,36 @@ export class Introductions {
     }
   }
 
-  #introduce(to: NodeId, hasAccepted: boolean, kind: { readonly isAnswer?: true } = {}): void {
+  #receiveUnverified(from: NodeId, acquaintance: Acquaintance, message: Introduction): void {
+    const { self, knownPeers, onRefused } = this.#parts;
+    if (message.type === 'introduce') acquaintance.latest = message;
+    if (message.type === 'introduce' && sharesHistory(knownPeers, from, self, message)) {
+      acquaintance.isUnverified = false;
+      this.#introduce(from, false);
+      this.receive(from, message);
+    } else if (this.#mayBeWipedFounder) {
+      if (message.type === 'refuse') onRefused(from, message, true);
+      // The probe asks for no introduction in return, which an older version would send each time.
+      else if (message.type === 'introduce' && !message.hasAccepted) this.#introduce(from, true, { isProbe: true });
+    }
+  }
+
+  /** A sole founder that has lost its directory has no history to compare, and only guests can tell it of the loss. */
+  get #mayBeWipedFounder(): boolean {
+    const { firstVoters, knownPeers } = this.#parts;
+    return firstVoters.length === 1 && knownPeers.storageIds().length === 0;
+  }
+
+  #introduce(to: NodeId, hasAccepted: boolean, kind: Pick<Introduce, 'isAnswer' | 'isProbe'> = {}): void {
     const firstVoters = this.#firstVoters.length > 0 && { firstVoters: this.#firstVoters };
-    const { storageId, knownPeers, isNew, addresses } = this.#parts;
-    const referred = addresses.connected.filter(({ id }) => !addresses.isExcluded(id));
+    const { self, storageId, knownPeers, isNew, isMember, addresses } = this.#parts;
+    const referred = addresses.connected.filter(
+      ({ id }) => !addresses.isExcluded(id) && (!addresses.provisional.has(id) || isMember(nodeId(id))),
+    );
+    const history = this.isIntroduced(to) ? [] : historyDigests(knownPeers, self, to);
     const state = {
       ...(isNew() && { isNew: true }),
+      ...(history.length > 0 && { history }),
       ...(referred.length > 0 && !addresses.guests.has(to) && { addresses: referred }),
     };
     const { own: marks } = knownPeers.marks;
@@ -187,7 +216,10 @@ export class Introductions {
   }
 
   #introduceAgain(): void {
-    for (const [id, { acceptedHere }] of this.#connected) if (acceptedHere) this.#introduce(id, true);
+    for (const [id, { acceptedHere, latest, isUnverified }] of this.#connected) {
+      // A silent peer may treat this node as a guest, and wait for evidence that this node has only gained since.
+      if (acceptedHere || (latest === undefined && !isUnverified)) this.#introduce(id, acceptedHere);
+    }
   }
 
   #passOnAddresses(): void {
@@ -237,6 +269,7 @@ export class Introductions {
       this.#refuse(from, acquaintance, { knownStorageId: known, isOlderCopy: true });
       return;
     }
+    if (introduction.isProbe === true) return;
     acquaintance.firstVoters = firstVoters;
     // A known peer stays accepted. Earlier versions did not compare initial voters, and the peer has followed this
     // cluster ever since.

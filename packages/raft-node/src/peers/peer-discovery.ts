@@ -42,7 +42,7 @@ export interface PeerDiscovery {
 
 /** Without `subscribe` nothing is learned from other nodes. Without `setGuests` a node is either admitted or refused. */
 export type DiscoveryTransport = Pick<Transport, 'setPeers'> &
-  Partial<Pick<Transport, 'subscribe' | 'connectedPeers' | 'setGuests'>>;
+  Partial<Pick<Transport, 'subscribe' | 'connectedPeers' | 'setGuests' | 'redial'>>;
 
 export const peerList: Rule = is.arrayOf([isPeer, '{ id, address: { host, port } }']);
 
@@ -109,6 +109,10 @@ class Discovery implements PeerDiscovery {
     this.#exchange.onTold = (peers) => {
       for (const peer of peers) this.#learn('told', peer);
     };
+    this.#exchange.onStrangers = (ids) => {
+      this.#use(new Map([...this.#book].filter(([id, addresses]) => !ids.includes(id) || !isUnknown(addresses))));
+      this.#publish();
+    };
     this.#unsubscribe = transport.subscribe?.({
       onPeerUp: ({ id }) => this.#up.add(id),
       onPeerAddress: (peer) => {
@@ -156,6 +160,7 @@ class Discovery implements PeerDiscovery {
     this.#isStopped = true;
     this.#unsubscribe?.();
     this.#exchange.onTold = undefined;
+    this.#exchange.onStrangers = undefined;
     this.#exchange.connected = [];
   }
 
@@ -163,6 +168,7 @@ class Discovery implements PeerDiscovery {
     if (peer.id === this.#self) return;
     if (this.#book.has(peer.id) || this.#hasRoom(peer.id, source === 'told')) this.#set(source, peer);
     else if (source === 'announced') this.#exchange.onNotAdmitted?.(peer);
+    this.#exchange.provisional.retain(this.#book);
   }
 
   /** Whether an unknown node is admitted. It replaces the oldest one that is not connected, if there are too many. */

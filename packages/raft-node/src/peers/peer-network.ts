@@ -123,10 +123,11 @@ export class PeerNetwork {
     >,
     handlers: PeerNetworkHandlers,
   ): void {
-    const { transport, channels, addresses, logger } = this.#parts;
+    const { self, transport, channels, addresses, logger } = this.#parts;
     const introductions = new Introductions({
       ...identity,
       ...state,
+      self,
       addresses,
       logger,
       send: (to, introduction) => this.#send(to, channels.introduction, introduction),
@@ -197,6 +198,11 @@ export class PeerNetwork {
     return this.#parts.addresses.guests.has(id);
   }
 
+  /** Whether that node is a guest that belongs to no cluster yet. */
+  waitsToJoin(id: NodeId): boolean {
+    return this.#running?.introductions.waitsToJoin(id) === true;
+  }
+
   /** Whether that node is connected and knows no committed entry. */
   isNew(id: NodeId): boolean {
     return this.#running?.introductions.isNew(id) === true;
@@ -236,7 +242,7 @@ export class PeerNetwork {
     const id = nodeId(from);
     if (this.#running?.introductions.hears(id) !== true) return undefined;
     const { introductions, handlers } = this.#running;
-    if (this.isGuest(id)) return this.#gate.admits(type) && introductions.mayBeMember(id) ? handlers : undefined;
+    if (this.isGuest(id)) return this.#gate.admits(type) && introductions.isIntroduced(id) ? handlers : undefined;
     this.#gate.onPeerMessage(type);
     return handlers;
   }

@@ -29,7 +29,7 @@ export class LeaderAppender {
   readonly #raft: Raft;
   readonly #isConnected: (id: NodeId) => boolean;
 
-  /** @param isConnected - whether that node and this one have accepted each other */
+  /** @param isConnected - whether that node and this one have accepted each other, or will once it is a member */
   constructor(raft: Raft, isConnected: (id: NodeId) => boolean) {
     this.#raft = raft;
     this.#isConnected = isConnected;

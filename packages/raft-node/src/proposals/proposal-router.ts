@@ -43,7 +43,10 @@ export class ProposalRouter {
   constructor(parts: ProposalRouterDependencies) {
     const { raft, proposals, network, responseTimeoutTicks, refusal } = parts;
     this.#parts = parts;
-    this.#appends = new LeaderAppender(raft, (id) => network?.isConnected(id) === true);
+    this.#appends = new LeaderAppender(
+      raft,
+      (id) => network !== undefined && (network.isConnected(id) || network.waitsToJoin(id)),
+    );
     this.#sender = new ForwardSender({
       proposals,
       send: (to, message) => network?.forward(to, message) === true,
@@ -118,6 +121,8 @@ export class ProposalRouter {
   #describeMissingVoters(): string {
     const { raft, network } = this.#parts;
     const voters = this.#parts.voters();
+    if (voters.length === 0)
+      return `; node ${raft.id} is not a member yet, or no leader has reached it since it was added`;
     const away = voters.filter((id) => id !== raft.id && network?.isConnected(id) !== true).join(', ');
     return away && `; of the voters ${voters.join(', ')}, node ${raft.id} is not connected to ${away}`;
   }

@@ -8,6 +8,8 @@ import { createMarksInMemory, openStorageMarks, type StorageMarks } from './stor
  */
 export interface KnownPeers {
   storageIdOf(peer: number): string | undefined;
+  /** The storage ids of the members that this node has met, followed by those of removed ones. */
+  storageIds(): readonly string[];
   /** Resolves when it is durable. */
   remember(peer: number, storageId: string): Promise<void>;
   /**
@@ -30,12 +32,14 @@ export function createKnownPeersInMemory(): KnownPeers {
     marks,
     async repair() {},
     storageIdOf: (peer) => known.get(peer),
+    storageIds: () => [...known.values(), ...marks.formerStorageIds],
     async remember(peer, storageId) {
       known.set(peer, storageId);
     },
     async forget(peer, removedAt) {
+      const storageId = known.get(peer);
       known.delete(peer);
-      await marks.forget(peer, removedAt);
+      await marks.forget(peer, removedAt, storageId);
     },
   };
 }
@@ -69,6 +73,10 @@ class KnownPeersFile implements KnownPeers {
     return this.#known.get(peer);
   }
 
+  storageIds(): readonly string[] {
+    return [...this.#known.values(), ...this.marks.formerStorageIds];
+  }
+
   remember(peer: number, storageId: string): Promise<void> {
     // A mark that was on its way to the disk at the peer's removal would make its new storage look like an older copy.
     const unmarked = this.#known.get(peer) === storageId ? undefined : this.marks.forget(peer, undefined);
@@ -77,9 +85,10 @@ class KnownPeersFile implements KnownPeers {
 
   async forget(peer: number, removedAt?: number): Promise<void> {
     if (removedAt !== undefined && removedAt <= (this.marks.forgottenAt(peer) ?? -1)) return;
+    const storageId = this.#known.get(peer);
     this.#known.delete(peer);
     // The removal must be durable before a new storage id is stored for the peer.
-    const marked = this.marks.forget(peer, removedAt);
+    const marked = this.marks.forget(peer, removedAt, storageId);
     await this.#write((known) => known.delete(peer), marked);
   }
 

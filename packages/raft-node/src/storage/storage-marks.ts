@@ -14,8 +14,13 @@ export interface StorageMarks {
   /** The latest mark of a peer. */
   of(peer: number): string | undefined;
   remember(peer: number, mark: string): Promise<void>;
-  /** @param removedAt - the entry that removed the peer; undefined if it was not a member */
-  forget(peer: number, removedAt: number | undefined): Promise<void>;
+  /**
+   * @param removedAt - the entry that removed the peer; undefined if it was not a member
+   * @param storageId - of a removed peer, for {@link formerStorageIds}
+   */
+  forget(peer: number, removedAt: number | undefined, storageId?: string): Promise<void>;
+  /** The storage ids of removed members, newest first. A node that lags behind may know only those. */
+  readonly formerStorageIds: readonly string[];
   /** The last entry that removed this peer. It is applied again after each restart. */
   forgottenAt(peer: number): number | undefined;
   /** The first voters of the cluster that this node has joined; empty on a founder, and before the first leader. */
@@ -26,6 +31,7 @@ export interface StorageMarks {
 }
 
 const keptMarks = 100;
+const keptFormerMembers = 16;
 
 /** Whether storage with these marks contains the known mark, or is so much newer that it has dropped that mark. */
 export function hasMark(marks: readonly string[], known: string): boolean {
@@ -38,6 +44,7 @@ interface Content {
   readonly peers: Readonly<Record<string, string>>;
   readonly forgotten?: Readonly<Record<string, number>>;
   readonly joinedCluster?: readonly number[];
+  readonly former?: readonly string[];
 }
 
 const nothing: Content = { own: [], peers: {} };
@@ -110,12 +117,20 @@ class Marks implements StorageMarks {
     return this.#change((content) => ({ ...content, joinedCluster: firstVoters }));
   }
 
-  async forget(peer: number, removedAt: number | undefined): Promise<void> {
+  get formerStorageIds(): readonly string[] {
+    return this.#content.former ?? [];
+  }
+
+  async forget(peer: number, removedAt: number | undefined, storageId?: string): Promise<void> {
     if (this.of(peer) === undefined && removedAt === undefined) return;
     const without = (content: Content): Content => ({
       ...content,
       peers: Object.fromEntries(Object.entries(content.peers).filter(([id]) => id !== `${peer}`)),
       ...(removedAt !== undefined && { forgotten: { ...content.forgotten, [peer]: removedAt } }),
+      ...(removedAt !== undefined &&
+        storageId !== undefined && {
+          former: [...new Set([storageId, ...(content.former ?? [])])].slice(0, keptFormerMembers),
+        }),
     });
     // Takes effect at once, because a node with new storage may already be connected.
     this.#content = without(this.#content);

@@ -147,6 +147,8 @@ export interface Transport extends Startable, AsyncDisposable {
    * @throws TransportError as {@link setPeers}
    */
   setGuests?(guests: readonly Peer[], channels: readonly AnyChannel[]): void;
+  /** Dials a peer now if it is waiting for its next attempt. Otherwise, and for other nodes, it does nothing. */
+  redial?(id: NodeId): void;
   /** The connected peers, ordered by id. */
   connectedPeers(): readonly PeerUp[];
   /**

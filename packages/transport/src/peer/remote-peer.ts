@@ -265,6 +265,13 @@ export class RemotePeer {
     this.#assertState();
   }
 
+  /** Ends the present backoff early. */
+  redial(): void {
+    if (this.#retry === undefined) return;
+    this.#tryNow();
+    this.#assertState();
+  }
+
   /** The handshake of an accepted connection is complete. */
   accepted(link: Link, hello: Hello): void {
     const connected = this.#connection;

@@ -150,6 +150,7 @@ await misuse('@streambus/transport', {
       if (transport.address === undefined) await transport.start();
       return [[{ id: 2, address: { host: '127.0.0.1', port: 4002 } }]];
     },
+    'createTransport().redial': () => [2],
     'createTransport().reloadCredentials': () => [{ ...credentials }],
     async ask(t) {
       const node = createTransport({ clusterId: 'test', nodeId: 1, listen, channels: [notes], respond });
