@@ -120,6 +120,7 @@ describe('introductions', () => {
     const knownPeers = createKnownPeersInMemory();
     const said: string[] = [];
     const introductions = new Introductions({
+      self: nodeId(1),
       storageId: 'a',
       isMember: () => true,
       isRemoved: () => false,
