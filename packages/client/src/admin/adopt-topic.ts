@@ -36,6 +36,35 @@ export async function adoptTopic(link: ClusterLink, wanted: NewTopic, mayDiffer:
   return true;
 }
 
+/**
+ * A consumer of another client may have created the topic, which then has neither records nor settings. That is no
+ * proof, so only settings that delete less are applied.
+ */
+export async function extendRetention(link: ClusterLink, { name: topic, configs = [] }: NewTopic): Promise<void> {
+  const limitOf = (value: unknown): number => (Number(value) < 0 ? Infinity : Number(value));
+  const wanted = configs.flatMap(([key, value]) =>
+    value !== null && /^retention\.(ms|bytes)$/.test(key) ? [[key, value] as const] : [],
+  );
+  if (wanted.length === 0) return;
+  let longer: typeof wanted = [];
+  try {
+    await link.topic(topic, { newTopicMs: link.settings.requestTimeoutMs });
+    const current = await readConfig(link, { topic });
+    if ([...current.values()].some(({ isSet }) => isSet)) return;
+    longer = wanted.filter(([key, value]) => limitOf(value) > limitOf(current.get(key)?.value));
+    if (longer.length === 0 || (await findOffsets(link, topic, 'end')).some(({ offset }) => offset !== 0)) return;
+    await changeConfig(link, { topic }, Object.fromEntries(longer));
+  } catch (thrown) {
+    // `ifNotExists` needs neither the permissions for settings nor the partitions' leaders.
+    if (!(thrown instanceof ClientError)) throw thrown;
+    if (longer.length > 0)
+      warnOnce(
+        `the topic ${topic} exists with a shorter retention than createTopic asks for: ${thrown.message}`,
+        'SB_TOPIC_CREATED_EARLIER',
+      );
+  }
+}
+
 /** @returns false, without a change, if a setting already has another value of its own */
 async function adoptConfig(link: ClusterLink, { name: topic, configs = [] }: NewTopic): Promise<boolean> {
   const wanted = configs.flatMap(([key, value]) => (value === null ? [] : [[key, value] as const]));

@@ -1,7 +1,7 @@
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { checkTopicName } from '../records/topics/topic.ts';
 import { ClientError, invalid } from '../support/errors/client-error.ts';
-import { adoptTopic } from './adopt-topic.ts';
+import { adoptTopic, extendRetention } from './adopt-topic.ts';
 import { type ConfigChanges, toEntries } from './configs.ts';
 import { readMetadata } from './operations/metadata.ts';
 import { kafkaErrorOf, throwIfAny } from './operations/results.ts';
@@ -31,7 +31,11 @@ export interface TopicOptions {
   readonly replicationFactor?: number;
   /** Another name of `replicationFactor`, which takes precedence. */
   readonly replicas?: number;
-  /** Succeeds if the topic exists, and leaves it as it is, unless it is an empty `deadLetterTopic` that this client has created. Default false. */
+  /**
+   * Succeeds if the topic exists, and leaves it as it is, with two exceptions for a topic that never had a record. A
+   * `deadLetterTopic` that this client has created gets all options, and any topic without settings of its own gets a
+   * longer retention. Default false.
+   */
   readonly ifNotExists?: boolean;
   /** Settings such as `{ 'retention.ms': 86_400_000 }`. */
   readonly config?: ConfigChanges;
@@ -39,6 +43,8 @@ export interface TopicOptions {
 
 /** That of StreamBus and of Apache Kafka: a week. */
 const defaultRetentionMs = 604_800_000;
+
+const unitMs: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 };
 
 export async function listTopics(link: ClusterLink): Promise<readonly TopicSummary[]> {
   const topics = await withRetries(link, 'list the topics', async (transport) => {
@@ -74,15 +80,25 @@ export async function createTopic(link: ClusterLink, name: string, options: Topi
 }
 
 /** Returns the unknown option that asks for compaction or a long retention in the place of `config`. */
-function misplacedRetention(options: TopicOptions): string | undefined {
-  if (options.config !== undefined) return undefined;
-  const keepsRecords = ([key, value]: readonly [string, unknown]): boolean =>
-    /^cleanup.?policy$/i.test(key)
-      ? value === 'compact'
-      : /^retention(.?ms)?$/i.test(key) && (Number(value) < 0 || Number(value) > defaultRetentionMs);
+function misplacedRetention({ config, ...options }: TopicOptions): string | undefined {
+  const configured = new Map(toEntries(config ?? {}));
+  const deletesNothing = configured.get('cleanup.policy') === 'compact' || configured.get('retention.ms') === '-1';
+  if (deletesNothing || (config !== undefined && configured.size === 0)) return undefined;
+  const keepsRecords = ([name, value]: readonly unknown[]): boolean => {
+    const key = String(name);
+    if (/^(cleanup.?policy|compact(ed|ion)?)$/i.test(key))
+      return !configured.has('cleanup.policy') && (value === true || String(value) === 'compact');
+    const match = /^retention[._-]?(ms|seconds|minutes|hours|days)?$/i.exec(key);
+    if (match === null || configured.has('retention.ms')) return false;
+    const unit = (/[a-z]+$/i.exec(String(value))?.[0] ?? match[1] ?? 'ms').toLowerCase();
+    const ms = Number.parseFloat(String(value)) * (unit === 'ms' ? 1 : (unitMs[unit.charAt(0)] ?? 1));
+    return ms < 0 || ms > defaultRetentionMs;
+  };
   // kafkajs lists settings as `configEntries: [{ name, value }]`.
-  const settingsIn = (value: unknown): [string, unknown][] =>
-    Array.isArray(value) ? value.map((entry) => [entry?.name, entry?.value]) : Object.entries(value ?? {});
+  const settingsIn = (value: unknown): unknown[][] => {
+    if (!Array.isArray(value)) return value instanceof Map ? [...value] : Object.entries(value ?? {});
+    return value.map((entry) => (typeof entry === 'string' ? entry.split('=') : [entry?.name, entry?.value]));
+  };
   return Object.entries(options).find((option) => [option, ...settingsIn(option[1])].some(keepsRecords))?.[0];
 }
 
@@ -100,6 +116,7 @@ async function createOrAdopt(link: ClusterLink, topic: NewTopic, ifNotExists: bo
     const isDenied = thrown instanceof ClientError && thrown.code === 'CLIENT_DENIED';
     if (!ifNotExists || !(exists || isDenied)) throw thrown;
     if (isDenied) await requireExisting(link, name, thrown);
+    else await extendRetention(link, topic);
   }
   await refreshCached(link, [name]);
   if (deletedId !== undefined) await awaitRemoval(link, name, deletedId);

@@ -91,3 +91,17 @@ it('is not adopted if it existed before', async () => {
   const name = await startConsumer(cluster, await real.topic());
   await expect(cluster.admin.createTopic(name, options)).rejects.toMatchObject(exists);
 });
+
+it('gets a longer retention from another client, unless it has records or settings', async () => {
+  const [warnings, other] = [collectWarnings(), real.connect()];
+  const forever = { ifNotExists: true, config: { 'retention.ms': -1 } };
+  const retentionOf = async (topic: string) => (await other.admin.config({ topic })).get('retention.ms')?.value;
+  const [name, written, configured] = [await startConsumer(real.connect()), await real.topic(), unique('dead')];
+  await other.send(written, { value: 'coffee' });
+  await other.admin.createTopic(configured, options);
+  await connectRestricted().admin.createTopic(await startConsumer(real.connect()), forever);
+  for (const topic of [written, configured, name]) await other.admin.createTopic(topic, forever);
+  await expect.poll(() => retentionOf(name)).toBe('-1');
+  expect([await retentionOf(written), await retentionOf(configured)]).toEqual(['604800000', '3600000']);
+  expect(warnings).toEqual([expect.stringContaining('shorter retention')]);
+});

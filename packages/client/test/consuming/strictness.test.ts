@@ -176,6 +176,13 @@ it.each<object>([
   { configs: { 'retention.ms': -1 } },
   { configEntries: [{ name: 'cleanup.policy', value: 'compact' }] },
   { retentionMs: 30 * 86_400_000 },
+  { retentionMs: -1, config: { 'max.message.bytes': 1000 } },
+  { retentionDays: 30 },
+  { retention: '30d' },
+  { compact: true },
+  { cleanupPolicy: ['compact'] },
+  { configs: new Map([['retention.ms', -1]]) },
+  { configs: ['retention.ms=-1'] },
 ])('creates no topic that would delete what %j is meant to keep', async (options) => {
   collectWarnings();
   const [{ admin }, name] = [real.connect(), unique('orders')];
