@@ -1,4 +1,5 @@
 import type { ClusterLink } from '../cluster/cluster-link.ts';
+import { warnIfEmptied } from '../records/topics/json-emptied.ts';
 import { describeIssues, type StandardResult, type StandardSchema } from '../records/topics/standard-schema.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { isThenable, messageOf } from '../support/options/callbacks.ts';
@@ -65,12 +66,17 @@ export class JobData {
       throw this.#invalid(messageOf(cause), cause);
     }
     if (text === undefined) throw this.#invalid(`it is a ${typeof data}, which JSON cannot contain`);
+    warnIfEmptied(data, text, `the data of a job of ${this.#queue}`);
     return text;
   }
 
   #valueOf(result: StandardResult<unknown>): unknown {
     if (result.issues === undefined) return result.value;
-    throw this.#invalid(describeIssues(result.issues));
+    const reason = describeIssues(result.issues);
+    const hint = /\bdate\b.*\bstring\b/i.test(reason)
+      ? '; JSON has a string for a Date, which z.coerce.date() converts'
+      : '';
+    throw this.#invalid(reason + hint);
   }
 
   #invalid(reason: string, cause?: unknown): ClientError {

@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import * as z from 'zod/mini';
 import { collectWarnings, unique } from '../../../test/support/real-cluster.ts';
+import { JobData } from '../../queues/job-data.ts';
 import { type JsonOptions, json } from './codecs.ts';
 import type { StandardIssue, StandardSchema } from './standard-schema.ts';
 
@@ -49,6 +50,11 @@ it.each<[string, StandardSchema, unknown]>([
     z.union([z.object({ a: z.date(), b: z.date() }), z.object({ a: z.date() })]),
     { a: at, b: at },
   ],
+  [
+    'that decides the branch of a union',
+    schemaOf((value) => (Object(value).at instanceof Date ? { value } : { issues: [{ message: '', path: ['kind'] }] })),
+    { at, kind: 'a' },
+  ],
   ['for a conversion that throws for strings', z.transform((date: unknown) => new Date((date as Date).getTime())), at],
 ])('writes plain JSON for a Date %s, and reads it back', async (_, schema, value) => {
   expect(await encode(schema, value)).toBe(JSON.stringify(value));
@@ -85,7 +91,7 @@ it('limits the search for dates in an invalid record, and reports its real probl
 it('refuses a Date that older readers would refuse with strict, and one that readers would drop', async () => {
   await expect(encode(z.date(), at, { strict: true })).rejects.toThrow('readers would refuse its JSON');
   await expect(encode(z.union([z.object({ at: z.date() }), z.object({})]), { at })).rejects.toThrow(
-    'drop the Date at at',
+    'at: readers would get another value',
   );
   expect(await encode(z.object({}), { at })).toBe('{}');
 });
@@ -166,4 +172,85 @@ it.each([
   [z.transform((wrapped) => ({ wrapped })), { id: 1 }, '{"id":1}'],
 ])('sends the fields that make a difference to readers', async (schema, value, expected) => {
   expect(await encode(schema, value)).toBe(expected);
+});
+
+const convert = <Schema extends z.ZodMiniType>(schema: Schema, change: (value: z.output<Schema>) => unknown) =>
+  z.pipe(schema, z.transform(change));
+
+it.each<[string, StandardSchema, unknown]>([
+  ['private state', convert(z.record(z.string(), z.string()), (all) => new URLSearchParams(all)), { a: '1' }],
+  ['a closure', convert(z.unknown(), (all) => () => all), [{ a: { b: 1 } }]],
+  ['its default', convert(z.object({ pid: z._default(z.number(), 7) }), ({ pid }) => ({ sender: pid })), { pid: 7 }],
+  ['a flag', convert(z.object({ end: z.optional(z.number()) }), ({ end = 9 }) => ({ isOver: end < 1 })), { end: 5 }],
+  ['a count', z.transform((all) => Object.keys(all as object).length), { a: 1 }],
+])('keeps a field that becomes %s', async (_, schema, value) => {
+  const outer = z.object({ value: schema as z.ZodMiniType });
+  expect(await encode(outer, { value, password: 'x' })).toBe(JSON.stringify({ value }));
+});
+
+it.each([(all: unknown) => ({ ...(all as object) }), (all: unknown) => structuredClone(all)])(
+  'strips for a schema that copies its input',
+  async (copy) => {
+    const schema = z.pipe(z.transform(copy), z.object({ id: z.number() }) as z.ZodMiniType);
+    expect(await encode(schema, { id: 1, password: 'x' })).toBe('{"id":1}');
+  },
+);
+
+it.each<[StandardSchema, unknown]>([
+  [z.catch(z.date(), new Date(1)), at],
+  [z.union([z.object({ at: z.date(), n: z.number() }), z.object({ at: z.string() })]), { at, n: 5 }],
+  [z.object({ total: z._default(z.number(), 0) }), Object.create({ total: 99 })],
+  [z.object({ message: z.optional(z.string()) }), Object.assign(new Error('lost'), { code: 1 })],
+  [z.unknown(), Infinity],
+  [z.unknown(), new Error('lost')],
+])('sends what it would read as another value only with allowLoss', async (schema, value) => {
+  await expect(encode(schema, value)).rejects.toThrow('allowLoss: true');
+  await encode(schema, value, { allowLoss: true });
+});
+
+it.each<[StandardSchema, unknown]>([
+  [z.coerce.string(), at],
+  [z.unknown(), [at, Number.NaN, undefined, -0, Buffer.from('a'), new Uint8Array(1), { method() {} }]],
+  [z.object({ password: z.optional(z.string()) }), { password: 'x', toJSON: () => ({}) }],
+])('sends what JSON changes without a loss, or on purpose', async (schema, value) => {
+  expect(await encode(schema, value)).toBe(JSON.stringify(value));
+});
+
+it('sends the value of the call if it changes during an asynchronous validation', async () => {
+  const value = { at, list: [1] };
+  const sent = encode(
+    schemaOf(async (input) => ({ value: input })),
+    value,
+  );
+  value.list.push(2);
+  expect(await sent).toBe(JSON.stringify({ at, list: [1] }));
+});
+
+it('warns about an emptied object in job data and without a schema', () => {
+  const [warnings, value] = [collectWarnings(), { tags: new Set([1]) }];
+  const context = { topic: unique('orders'), part: 'value' } as const;
+  json(undefined, { allowLoss: true }).encode(value, context);
+  json().encode({ tags: new Set(), more: {} }, context);
+  expect(() => json(undefined, { allowLoss: false }).encode(value, context)).toThrow('into {}');
+  expect(warnings).toEqual([]);
+  expect(json().encode(value, context)).toBe('{"tags":{}}');
+  expect(new JobData({ awaitCallback: vi.fn() }, unique('mails'), undefined).encode(value)).toBe('{"tags":{}}');
+  expect(warnings).toEqual([expect.stringMatching('orders.+Set'), expect.stringMatching('mails.+Set')]);
+});
+
+it.each([z.object({}), z.coerce.number()])('makes no Date for a schema that only tolerates one', async (other) => {
+  const schema = z.object({ at: convert(z.date(), Number), other: z.optional(other) });
+  expect(await decode(schema, JSON.stringify({ at }))).toEqual({ at: 0 });
+  await expect(decode(schema, JSON.stringify({ at, other: at }))).rejects.toThrow(/^other: /);
+});
+
+it('needs three validations for an invalid record with timestamps, and two to send an ordinary value', async () => {
+  const validate = vi.fn(z.object({ id: z.string(), rows: z.array(z.string()) })['~standard'].validate);
+  const rows = Array(100).fill(iso);
+  await expect(decode(schemaOf(validate), JSON.stringify({ id: 1, rows }))).rejects.toThrow(/^id: /);
+  expect(validate).toHaveBeenCalledTimes(3);
+  await expect(decode(schemaOf(validate.mockClear()), JSON.stringify({ rows }))).rejects.toThrow(/^id: /);
+  expect(validate).toHaveBeenCalledTimes(3);
+  await encode(schemaOf(validate.mockClear()), { id: 'a', rows });
+  expect(validate).toHaveBeenCalledTimes(2);
 });

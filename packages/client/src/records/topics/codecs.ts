@@ -5,8 +5,9 @@ import { check as checkValue, optional } from '../../support/options/schemas.ts'
 import type { Content } from '../outgoing-record.ts';
 import type { AnyCodec, Codec, CodecContext, InputOf, OutputOf } from './codec.ts';
 import { codecRule } from './codec.ts';
-import { findDroppedDate, readJson } from './json-dates.ts';
-import { type Emptied, findEmptied, remainingIn } from './json-emptied.ts';
+import { readJson } from './json-dates.ts';
+import { type Emptied, findEmptied, remainingIn, warnIfEmptied } from './json-emptied.ts';
+import { findMisread, survivesJson } from './json-misread.ts';
 import { stripJson } from './json-strip.ts';
 import { andThen, catching, type Later, type Validate, type Validation } from './json-validation.ts';
 import { describeIssues, type StandardSchema, schemaRule } from './standard-schema.ts';
@@ -35,7 +36,7 @@ export const raw: Codec<Content | null | undefined, Buffer | null> = {
 /** Options of `json`. */
 export interface JsonOptions {
   /**
-   * Whether to omit the fields that the schema removes. With `false`, the value is sent unchanged, for readers with
+   * Whether to omit the fields that the schema does not read. With `false`, the value is sent unchanged, for readers with
    * another schema, even if this one cannot read its JSON. For a key, this decides the partition. Default true.
    */
   readonly strip?: boolean | undefined;
@@ -44,6 +45,11 @@ export interface JsonOptions {
    * `nullable(json())`. Default: it is sent, with one warning if there is no schema. `false` refuses it, as `strict` does.
    */
   readonly allowNull?: boolean | undefined;
+  /**
+   * Whether to send a value that loses content in JSON, such as a `Set`, an `Error` or `Infinity`. Default: it is refused.
+   * Without a schema, an object that becomes `{}` is sent with one warning, and `false` refuses it.
+   */
+  readonly allowLoss?: boolean | undefined;
   /**
    * Refuses every value whose plain JSON the schema would refuse. That includes a `Date` for `z.date()`, which clients
    * up to 0.3.0 cannot read. Default: `strict` of `connect`.
@@ -59,6 +65,7 @@ const readJsonOptions = defineOptions<JsonOptions>(
     z.object({
       strip: optional<boolean>(is.boolean),
       allowNull: optional<boolean>(is.boolean),
+      allowLoss: optional<boolean>(is.boolean),
       strict: optional<boolean>(is.boolean),
     }),
   invalid,
@@ -68,7 +75,7 @@ const readJsonOptions = defineOptions<JsonOptions>(
  * JSON, checked by a schema when it is sent and when it is read. Its conversions and defaults apply when it is read.
  *
  * A `Date` is sent as its ISO string, and is read as a `Date` where the schema refuses that string. `encode` refuses a
- * value that this codec could not read, and one that JSON would empty, such as a `Set` or a `Map`.
+ * value that this codec could not read or would read as another value, and one that JSON would empty, such as a `Set`.
  *
  * @param schema - any Standard Schema. Without one, `json<Order>()` only names the type
  * @param options - a number is ignored, because `schemas.map(json)` passes an index
@@ -82,7 +89,10 @@ export function json<Output = unknown, Input = Output>(
     return {
       encode(value, context) {
         if (value === null) checkNull(own, context, false);
-        return stringify(value);
+        const encoded = stringify(value);
+        if (own.allowLoss === undefined) warnIfEmptied(value, encoded, nameOf(context));
+        else if (!own.allowLoss) refuseEmptied(findEmptied(value, encoded));
+        return encoded;
       },
       decode: (encoded) => JSON.parse(toText(encoded)) as Output,
     };
@@ -94,16 +104,15 @@ export function json<Output = unknown, Input = Output>(
     encode(value, context) {
       // At once, because the caller may change the value when `send` has returned.
       const encoded = stringify(value);
-      const emptied = findEmptied(value, encoded);
+      const checksLoss = !own.allowLoss && !survivesJson(value);
+      const emptied = checksLoss ? findEmptied(value, encoded) : [];
       // JSON may lose what the schema would refuse, such as the entries of a Map.
       return andThen(validate(value), (result) => {
         if (value === null && result.issues !== undefined && context?.part === 'value')
           throw new TypeError(`${describeIssues(result.issues)}; ${tombstoneHint}`);
         const output = check(result);
         if (value === null) checkNull(own, context, true);
-        return andThen(toSent({ encoded, output, emptied }, tryValidate, own, context), (sent) => {
-          const lost = remainingIn(sent, emptied);
-          if (lost.length > 0) throw new TypeError(describeIssues(lost));
+        return andThen(toSent({ value, encoded, output, emptied, checksLoss }, tryValidate, own, context), (sent) => {
           if (wantsNotice && sent !== encoded) noticeStripping(context);
           return sent;
         });
@@ -114,6 +123,11 @@ export function json<Output = unknown, Input = Output>(
 }
 
 const tombstoneHint = 'to delete a key, wrap the codec in nullable()';
+const lossHint = 'or pass { allowLoss: true } to json';
+
+function refuseEmptied(emptied: readonly Emptied[]): void {
+  if (emptied.length > 0) throw new TypeError(`${describeIssues(emptied)}, ${lossHint}`);
+}
 
 /** @param context - undefined if a JavaScript program calls `encode` itself */
 function checkNull(options: JsonOptions, context: CodecContext | undefined, isInSchema: boolean): void {
@@ -126,33 +140,39 @@ function checkNull(options: JsonOptions, context: CodecContext | undefined, isIn
 
 /** A valid value that is to be sent. */
 interface Original {
+  readonly value: unknown;
   readonly encoded: string;
   /** What the schema makes of the value itself, not of its JSON. */
   readonly output: unknown;
   readonly emptied: readonly Emptied[];
+  readonly checksLoss: boolean;
 }
 
-/** Checks JSON as a reader would, and omits the fields that make no difference to it. */
+/** Checks JSON as a reader would, and omits the fields that it does not read. */
 function toSent(
-  { encoded, output, emptied }: Original,
+  { value, encoded, output, emptied, checksLoss }: Original,
   validate: Validate<unknown>,
   options: JsonOptions,
   context: CodecContext | undefined,
 ): Later<string> {
   const { strip, strict = context?.strict } = options;
-  return andThen(readJson(encoded, validate), ({ result, input, hasDates }) => {
+  return andThen(readJson(encoded, validate), (reading) => {
+    const { result, hasDates } = reading;
     if (result.issues === undefined) {
       if (hasDates && strict)
         throw new TypeError(
           'older readers would refuse its JSON, which has a string for a Date; use a schema that converts strings, such as z.coerce.date(), or pass { strict: false } to json',
         );
-      if (strip === false) return encoded;
-      return andThen(stripJson(encoded, input, result.value, validate), (sent) => {
-        const path = sent === encoded ? undefined : findDroppedDate(input, output, result.value);
-        if (path === undefined) return sent;
-        throw new TypeError(
-          `readers would drop the Date at ${path.join('.')}; use a schema that converts strings, such as z.coerce.date(), or pass { strip: false } to json`,
-        );
+      return andThen(strip === false ? encoded : stripJson(encoded, reading, result.value, validate), (sent) => {
+        refuseEmptied(remainingIn(sent, emptied));
+        if (!checksLoss || strip === false) return sent;
+        const ofValue = { output, repeat: () => validate(value) };
+        const ofText = { output: result.value, repeat: () => validate(reading.parse()) };
+        return andThen(findMisread(value, encoded, ofValue, ofText), (path) => {
+          if (path === undefined) return sent;
+          const message = `readers would get another value, because JSON has no Date, Infinity or inherited field; send plain data, use a schema that converts it, such as z.coerce.date(), ${lossHint}`;
+          throw new TypeError(describeIssues([{ path, message }]));
+        });
       });
     }
     const message = `readers would refuse its JSON: ${describeIssues([...result.issues, ...emptied])}`;

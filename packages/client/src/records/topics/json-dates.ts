@@ -1,4 +1,4 @@
-import { isDate, isObject } from '@streambus/runtime';
+import { isObject } from '@streambus/runtime';
 import { andThen, type Later, memberOf, type Validate, type Validation } from './json-validation.ts';
 import type { StandardIssue } from './standard-schema.ts';
 
@@ -8,37 +8,28 @@ export interface Reading<Output> {
   /** The parsed JSON, with the dates that the schema needs. */
   readonly input: unknown;
   readonly hasDates: boolean;
+  /** Makes `input` again, because a schema may keep or change it. */
+  parse(): unknown;
 }
 
 /** Keeps the time linear in the size of a record. A record that needs more is invalid, and is not sent. */
 const maxValidations = 64;
+
+/** A large record gets only as many validations as fit into this many characters, but at least `minValidations`. */
+const maxSearchedLength = 2_000_000;
+const minValidations = 6;
 
 /** Deeper strings stay strings, so that the stack cannot overflow. */
 const maxDepth = 500;
 
 /** Parses and validates JSON. If the schema refuses it, the strings that it needs as dates become dates. */
 export function readJson<Output>(text: string, validate: Validate<Output>): Later<Reading<Output>> {
-  const input: unknown = JSON.parse(text);
+  const parse = (): unknown => JSON.parse(text);
+  const input = parse();
   return andThen(validate(input), (result) => {
-    const reading = { result, input, hasDates: false };
+    const reading = { result, input, parse, hasDates: false };
     return result.issues === undefined ? reading : new DateSearch(text, validate).run(reading);
   });
-}
-
-/**
- * Finds a date that the schema keeps in the original value but drops from its JSON, as a union does if a later branch
- * lacks the field.
- *
- * @returns its path
- */
-export function findDroppedDate(input: unknown, ofOriginal: unknown, ofJson: unknown): string[] | undefined {
-  if (ofJson === undefined && isDate(ofOriginal)) return [];
-  if (!isObject(input) || !isObject(ofOriginal)) return undefined;
-  for (const key of Object.keys(input)) {
-    const path = findDroppedDate(memberOf(input, key), memberOf(ofOriginal, key), memberOf(ofJson, key));
-    if (path !== undefined) return [key, ...path];
-  }
-  return undefined;
 }
 
 /** A string as `Date.toJSON` writes it, which has no children, or an object or array that contains one. */
@@ -47,8 +38,8 @@ interface Place {
   /** Equal for paths that differ only in array indexes, which usually have the same type. */
   readonly column: number;
   readonly depth: number;
-  /** `guess` is a date that no issue has asked for by its path. */
-  form: 'string' | 'date' | 'guess';
+  /** `guess` is a date that no issue has asked for by its path. `decoy` is an object that only converts like a date. */
+  form: 'string' | 'date' | 'guess' | 'decoy';
   /** Each step changes the forms at or below this place. */
   attempts?: Iterator<void>;
 }
@@ -63,13 +54,16 @@ class DateSearch<Output> {
   readonly #validate: Validate<Output>;
   readonly #columns = new Map<string, number>();
   readonly #root: Place | undefined;
-  #validations = 0;
+  readonly #parsed: unknown;
+  #validationsLeft: number;
   #lastRefused: Place | undefined;
 
   constructor(text: string, validate: Validate<Output>) {
     this.#text = text;
     this.#validate = validate;
-    this.#root = this.#findPlaces(JSON.parse(text), 0, 0);
+    this.#parsed = JSON.parse(text);
+    this.#root = this.#findPlaces(this.#parsed, 0, 0);
+    this.#validationsLeft = Math.min(maxValidations, Math.max(minValidations, maxSearchedLength / text.length));
   }
 
   /** @returns a valid reading, or else the one with the fewest issues */
@@ -77,10 +71,14 @@ class DateSearch<Output> {
     const root = this.#root;
     if (root === undefined) return last;
     const { issues } = last.result;
-    if (issues === undefined)
-      return this.#undoGuesses(root, last, byColumn(stringsIn(root).filter(({ form }) => form === 'guess')));
+    if (issues === undefined) {
+      const guesses = byColumn(stringsIn(root).filter(({ form }) => form === 'guess'));
+      return andThen(this.#undoGuesses(root, last, guesses), (valid) =>
+        this.#confirmDates(root, valid, convertedDates(memberOf(valid.result, 'value'), root)),
+      );
+    }
     const closest = issues.length < (best.result.issues?.length ?? 0) ? last : best;
-    if (this.#validations >= maxValidations || !this.#advance(root, issues)) return closest;
+    if (this.#validationsLeft <= 0 || !this.#advance(root, issues)) return closest;
     return andThen(this.#read(root), (next) => this.run(next, closest));
   }
 
@@ -100,7 +98,7 @@ class DateSearch<Output> {
 
   /** @returns false if nothing is left to try */
   #advance(root: Place, issues: readonly StandardIssue[]): boolean {
-    const refused = [...new Set(issues.map((issue) => placeOf(issue, root)))];
+    const refused = this.#placesOf(issues, root);
     const strings = refused.filter(isString);
     this.#anticipate(root, refused.length === 1 ? strings[0] : undefined);
     // The issue of an object may only be a consequence of those of its strings.
@@ -119,7 +117,7 @@ class DateSearch<Output> {
   /** A string stays a string where the schema accepts both. */
   #undoGuesses(root: Place, valid: Reading<Output>, columns: Place[][]): Later<Reading<Output>> {
     const column = columns.shift();
-    if (column === undefined || this.#validations >= maxValidations) return valid;
+    if (column === undefined || this.#validationsLeft <= 0) return valid;
     setForm(column, 'string');
     return andThen(this.#read(root), (next) => {
       // Another branch of a union may accept the strings only because it drops them.
@@ -129,18 +127,36 @@ class DateSearch<Output> {
     });
   }
 
+  /** A Date also passes for an object with optional fields, or a coerced number. A schema of dates refuses a decoy. */
+  #confirmDates(root: Place, valid: Reading<Output>, doubtful: readonly Place[]): Later<Reading<Output>> {
+    if (doubtful.length === 0) return valid;
+    setForm(doubtful, 'decoy');
+    return andThen(this.#read(root), ({ result: { issues } }) => {
+      setForm(doubtful, issues === undefined ? 'string' : 'date');
+      if (issues === undefined) return this.#read(root);
+      const refused = this.#placesOf(issues, root).flatMap((place) => stringsIn(place));
+      const confirmed = new Set(refused.map(({ column }) => column));
+      const rest = doubtful.filter(({ column }) => !confirmed.has(column));
+      return rest.length < doubtful.length && this.#validationsLeft > 0 ? this.#confirmDates(root, valid, rest) : valid;
+    });
+  }
+
+  #placesOf(issues: readonly StandardIssue[], root: Place): Place[] {
+    return [...new Set(issues.flatMap((issue) => placeOf(issue, root, this.#parsed) ?? []))];
+  }
+
   #read(root: Place): Later<Reading<Output>> {
-    this.#validations++;
-    // Parsed again, because a schema may keep or change its input.
-    const input = withDates(JSON.parse(this.#text), root);
-    return andThen(this.#validate(input), (result) => ({ result, input, hasDates: true }));
+    this.#validationsLeft--;
+    const parse = (): unknown => withDates(JSON.parse(this.#text), root);
+    const input = parse();
+    return andThen(this.#validate(input), (result) => ({ result, input, parse, hasDates: true }));
   }
 }
 
 const noChildren: ReadonlyMap<string, Place> = new Map();
 const datePattern = /^(\d{4}|[+-]\d{6})-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 
-function isDateText(value: unknown): boolean {
+export function isDateText(value: unknown): boolean {
   return typeof value === 'string' && datePattern.test(value) && new Date(value).toJSON() === value;
 }
 
@@ -148,18 +164,32 @@ function isString(place: Place): boolean {
   return place.children.size === 0;
 }
 
-/** The last place on the path of an issue. The path may go on, if the schema has renamed a field. */
-function placeOf({ path = [] }: StandardIssue, root: Place): Place {
-  let place = root;
+/**
+ * The last place on the path of an issue. The path may go on, if the schema has renamed a field.
+ *
+ * @returns undefined for a field without dates after one attempt, which is for a union that has chosen its branch by a date
+ */
+function placeOf({ path = [] }: StandardIssue, root: Place, parsed: unknown): Place | undefined {
+  let [place, value] = [root, parsed];
   for (const part of path) {
-    const child = place.children.get(String(typeof part === 'object' ? part.key : part));
-    if (child === undefined) break;
+    const key = String(typeof part === 'object' ? part.key : part);
+    const child = place.children.get(key);
+    value = memberOf(value, key);
+    if (child === undefined) return value === undefined || place.attempts === undefined ? place : undefined;
     place = child;
   }
   return place;
 }
 
+/** The dates of the input that are not dates in the output. */
+function convertedDates(output: unknown, place: Place): Place[] {
+  if (isString(place)) return place.form === 'string' || output instanceof Date ? [] : [place];
+  return [...place.children].flatMap(([key, child]) => convertedDates(memberOf(output, key), child));
+}
+
 function tryNext(place: Place): boolean {
+  // Combinations add nothing once each string has had an issue of its own.
+  if (!isString(place) && stringsIn(place).every(({ attempts }) => attempts !== undefined)) return false;
   place.attempts ??= attemptsAt(place);
   return place.attempts.next().done !== true;
 }
@@ -219,6 +249,7 @@ function byColumn(strings: readonly Place[]): Place[][] {
 }
 
 function withDates(value: unknown, place: Place): unknown {
+  if (place.form === 'decoy') return Object.create({ valueOf: () => Date.parse(String(value)) });
   if (!isObject(value)) return place.form === 'string' ? value : new Date(String(value));
   for (const [key, child] of place.children) Reflect.set(value, key, withDates(memberOf(value, key), child));
   return value;

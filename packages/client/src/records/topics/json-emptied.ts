@@ -1,5 +1,5 @@
-import { isObject } from '@streambus/runtime';
-import { memberOf } from './json-validation.ts';
+import { isObject, warnOnce } from '@streambus/runtime';
+import { jsonFormOf, memberOf } from './json-validation.ts';
 import type { StandardIssue } from './standard-schema.ts';
 
 export interface Emptied extends StandardIssue {
@@ -13,6 +13,12 @@ export function findEmptied(value: unknown, text: string): Emptied[] {
   return found;
 }
 
+/** For data that is sent whole, so that nothing tells whether its readers need the object. */
+export function warnIfEmptied(value: unknown, text: string, subject: string): void {
+  for (const { message } of findEmptied(value, text))
+    warnOnce(`${subject} loses content: ${message}`, 'SB_JSON_EMPTIED');
+}
+
 /** Leaves out those that have been stripped from `text`. */
 export function remainingIn(text: string, emptied: readonly Emptied[]): readonly Emptied[] {
   if (emptied.length === 0) return emptied;
@@ -21,8 +27,7 @@ export function remainingIn(text: string, emptied: readonly Emptied[]): readonly
 }
 
 function collect(given: unknown, path: string[], found: Emptied[]): void {
-  const toJson = memberOf(given, 'toJSON');
-  const value: unknown = typeof toJson === 'function' ? toJson.call(given, path.at(-1) ?? '') : given;
+  const value = jsonFormOf(given, path.at(-1) ?? '');
   if (!isObject(value)) return;
   const names = Object.keys(value);
   if (names.length === 0 && hasHiddenContent(value)) {

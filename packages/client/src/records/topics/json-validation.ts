@@ -29,5 +29,18 @@ export function catching<Output>(validate: (value: unknown) => Later<StandardRes
 }
 
 export function memberOf(holder: unknown, key: string): unknown {
-  return isObject(holder) ? Reflect.get(holder, key) : undefined;
+  return isObject(holder) ? (holder as Record<string, unknown>)[key] : undefined;
+}
+
+/** Whether an object is an array or a literal, of any realm. */
+export function isPlain(value: object): boolean {
+  if (Array.isArray(value)) return true;
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null;
+}
+
+/** The result of a value's `toJSON`, or the value if it has none. */
+export function jsonFormOf(value: unknown, key: string): unknown {
+  const toJson = memberOf(value, 'toJSON');
+  return typeof toJson === 'function' ? toJson.call(value, key) : value;
 }
