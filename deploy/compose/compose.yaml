@@ -42,8 +42,6 @@ x-environment: &environment # Clients in containers connect to broker-1:9092, ot
   STREAMBUS_LISTENER_SECURITY_PROTOCOL_MAP: SSL:SSL,OUTSIDE:SSL
   # An upgrade can be rolled back until "streambus cluster upgrade finalize".
   STREAMBUS_UPGRADE_AUTO_FINALIZE: "false"
-  # A properties file that is empty or has a misspelled key prevents a start.
-  STREAMBUS_CONFIG_STRICT: "true"
   # For the health check.
   NODE_EXTRA_CA_CERTS: /var/lib/streambus/config/authority.pem
 

@@ -89,8 +89,6 @@ spec:
             - { name: STREAMBUS_MIN_INSYNC_REPLICAS, value: "2" }
             # An upgrade can be rolled back until "streambus cluster upgrade finalize".
             - { name: STREAMBUS_UPGRADE_AUTO_FINALIZE, value: "false" }
-            # A properties file that is empty or has a misspelled key prevents a start.
-            - { name: STREAMBUS_CONFIG_STRICT, value: "true" }
             # For preStop.
             - { name: NODE_EXTRA_CA_CERTS, value: /etc/streambus/authority.pem }
           ports:

@@ -45,6 +45,7 @@ it.each([
   [['log.retention.hour=-1'], 'SB_MISSPELLED_SETTING'],
   [['log.cleanup.polcy=compact'], 'SB_MISSPELLED_SETTING'],
   [['log.retention.hours=-1', '', '# nothing'], 'SB_EMPTY_SETTINGS'],
+  [['log.retention.hours=-1', 'node.id=1\nlog.retention.hours='], 'SB_SETTING_LOST'],
 ])('keeps old records after starts with %j', async (files, code) => {
   using site = makeSite();
   for (const lines of files.slice(0, -1)) await site.startAndStop(lines);
@@ -100,6 +101,7 @@ it('shows every misspelled key in config and doctor', async () => {
   expect(code).toBe(0);
   expect(stdout).toMatch(/log\.retention\.ms +-1 +safeguard for log\.retention\.hour/);
   expect(stderr.match(/SB_\w+/g)).toEqual(['SB_MISSPELLED_SETTING', 'SB_MISSPELLED_SETTING', 'SB_UNKNOWN_SETTING']);
+  for (const empty of ['{}', 'null']) expect((await site.run('config', empty)).stderr).toContain('SB_EMPTY_SETTINGS');
   const { findings } = JSON.parse((await site.run('doctor', lines, '--json')).stdout);
   expect(findings.slice(1, 3)).toMatchObject([
     { status: 'warning', message: expect.stringContaining('log.retention.ms=-1') },
@@ -143,4 +145,28 @@ it('without a record of the last start, refuses an empty file only if there are 
   site.forgetLastStart();
   expect(await site.run('start', '')).toMatchObject(refusal('contains: ACLs'));
   await site.startAndStop('', '--authorizer-class-name', 'none');
+});
+
+it('refuses a doubtful line that turns off ACLs, and warns if a clean file does', async () => {
+  using site = makeSite();
+  await using broker = await site.start(`${secured}\nlog.retention.hours=-1`);
+  expect(await broker.run('acls add ann --allow read --topic payroll')).toMatchObject({ code: 0 });
+  await broker.stop();
+  for (const line of ['authorizer.class.name=', 'authorizer.class=StandardAuthorizer'])
+    expect(await site.run('start', `node.id=1\n${line}`)).toMatchObject(refusal('had: ACLs'));
+  expect(await site.run('start', '')).toMatchObject(refusal('together with log.retention.ms=-1'));
+  await using open = await site.start('node.id=1');
+  await expect.poll(open.stderr).toContain('SB_ACLS_NOT_ENFORCED');
+  await open.stop();
+  await site.startAndStop('node.id=1\nauthorizer.class.name=');
+});
+
+it('refuses to found a cluster where the name of the data directory may be lost', async () => {
+  using site = makeSite();
+  expect(await site.run('start', '{}', '--config-strict')).toMatchObject(refusal('would start empty'));
+  await site.startAndStop('data.dir=.');
+  for (const lines of ['{}', 'node.id=1\nlog.dirs='])
+    expect(await site.run('start', lines)).toMatchObject(refusal("the working directory has a broker's data"));
+  await site.startAndStop('{}', '--data-dir', 'streambus-data');
+  await site.startAndStop('{}', '--config-strict');
 });

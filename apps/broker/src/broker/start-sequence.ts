@@ -90,7 +90,7 @@ async function acquireResources(foundation: Foundation) {
   const findCluster = clusterFinder(config, ports, stopping, waitStatus, security);
   // Cluster discovery may take long, so the listeners are bound first to let health checks report on it.
   const early = findCluster && (await bindListeners(foundation));
-  const start = { protections: protectionsOf(config), retention: foundation.fileSummary?.retention ?? {} };
+  const start = { protections: protectionsOf(config), settings: foundation.fileSummary?.settings ?? {} };
   const wanted = { nodeId, clusterId, newClusterId: peers && clusterIdOf(peers), findCluster, start };
   const dataDirectory = await openDataDirectory(dataDir, wanted, ports);
   closers.add(() => dataDirectory.release());

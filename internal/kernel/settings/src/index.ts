@@ -12,6 +12,7 @@ export { registryUrlOf } from './broker/registry-url.ts';
 export type { RunBrokerOptions, RunningBroker } from './broker/running-broker.ts';
 export { adminLoginOf } from './configuration/admin-login.ts';
 export { hasAuthorizer, principalsIn, superUsersOf } from './configuration/authorizer.ts';
+export { findDoubt } from './configuration/doubts.ts';
 export { ConfigError, type ConfigErrorCode, type ConfigProblem, configErrorCodes } from './configuration/errors.ts';
 export { tlsOfAdmin, tlsWithPeers } from './configuration/inner-tls.ts';
 export { assignmentsLayer, environmentLayer, fileSummaryVariable, supervisedVariable } from './configuration/layers.ts';

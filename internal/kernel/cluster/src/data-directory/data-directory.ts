@@ -39,12 +39,12 @@ export interface DirectoryIdentity {
   readonly lastStart?: StartRecord;
 }
 
-/** The settings of a start that an emptied configuration file must not undo. */
+/** The settings of a start that a doubtful configuration must not undo. */
 export interface StartRecord {
   /** The names of its security features. */
   readonly protections: readonly string[];
-  /** The retention settings of its file. */
-  readonly retention: Readonly<Record<string, string>>;
+  /** Its settings that keep data, such as retention times. */
+  readonly settings: Readonly<Record<string, string>>;
 }
 
 /** The identity to write into a new data directory. */
@@ -260,8 +260,8 @@ function parse(text: string): DirectoryIdentity | undefined {
 }
 
 function isStartRecord(value: unknown): value is StartRecord {
-  const { protections, retention } = (value ?? {}) as Record<string, unknown>;
-  return isTexts(protections) && retention instanceof Object && isTexts(Object.values(retention));
+  const { protections, settings } = (value ?? {}) as Record<string, unknown>;
+  return isTexts(protections) && settings instanceof Object && isTexts(Object.values(settings));
 }
 
 function parsePeers(value: unknown): readonly PeerAddress[] {

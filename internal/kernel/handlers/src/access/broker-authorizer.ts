@@ -25,13 +25,19 @@ export function createBrokerAuthorizer(config: BrokerConfig, store: Pick<Metadat
   };
 }
 
-/** Warns the operator if no client has any permission, not even the one to add ACLs. */
+/** Warns the operator if stored ACLs have no effect, or if no client has any permission, not even the one to add ACLs. */
 export function warnWithoutPermissions({
   authorizer,
   config,
   logger,
   store,
 }: Pick<BrokerServices, 'authorizer' | 'config' | 'logger' | 'store'>): void {
+  if (!authorizer.isEnabled && store.state.accessRules.size > 0) {
+    logger.warn(
+      { code: 'SB_ACLS_NOT_ENFORCED', acls: store.state.accessRules.size },
+      'the cluster has ACLs, but this broker does not enforce them: set authorizer.class.name=StandardAuthorizer',
+    );
+  }
   if (!authorizer.isEnabled || config.allowEveryoneIfNoAclFound) return;
   if (superUsersOf(config).size > 0 || store.state.accessRules.size > 0) return;
   logger.warn(

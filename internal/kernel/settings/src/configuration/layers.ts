@@ -1,6 +1,7 @@
 import { type ConfigKey, variableOf } from '../registry/config-key.ts';
-import { isSecretKey, listenerKeyOfVariable } from '../registry/listener-keys.ts';
+import { isSecretKey, listenerKeyOfVariable, parseListenerKey } from '../registry/listener-keys.ts';
 import { configKeys } from '../registry/settings.ts';
+import type { Doubt } from './doubts.ts';
 import { ConfigError } from './errors.ts';
 import type { ConfigLayer } from './resolve.ts';
 
@@ -42,13 +43,16 @@ const serviceLink =
 export function environmentLayer(environment: Readonly<Record<string, string | undefined>>): ConfigLayer {
   const keys = new Map<string, ConfigKey>(configKeys.map((key) => [variableOf(key), key]));
   const values: Record<string, string> = {};
+  const doubts: Doubt[] = [];
   for (const [variable, value] of Object.entries(environment)) {
-    if (!variable.startsWith(prefix) || value === undefined || value === '') continue;
+    if (!variable.startsWith(prefix) || value === undefined) continue;
     const key = keys.get(variable) ?? listenerKeyOfVariable(variable);
-    if (key !== undefined) values[key] = value;
+    if (value === '') {
+      if (key !== undefined) doubts.push({ reason: `${variable} is blank`, key: parseListenerKey(key)?.key ?? key });
+    } else if (key !== undefined) values[key] = value;
     else if (!otherVariables.includes(variable) && !serviceLink.test(variable)) values[variable] = value;
   }
-  return { kind: 'environment', values };
+  return { kind: 'environment', values, doubts };
 }
 
 /**

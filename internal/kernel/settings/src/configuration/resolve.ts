@@ -10,11 +10,12 @@ import {
 import { configKeys, factsOfKey, isConfigKey, shownText } from '../registry/settings.ts';
 import { hiddenText } from '../values/secret.ts';
 import { findConflicts } from './conflicts.ts';
+import { type Doubt, findDoubt } from './doubts.ts';
 import { ConfigError, type ConfigProblem } from './errors.ts';
 import { ForeignValue } from './foreign-value.ts';
 import { memoryDefaults } from './memory.ts';
 import type { NearMiss } from './near-miss.ts';
-import { type LikelyValue, safeguardedKeys, saferValue } from './safeguards.ts';
+import { type LikelyValue, objectStoreKeys, safeguardedKeys, saferValue } from './safeguards.ts';
 import type { SettingsNote } from './settings-note.ts';
 import { unknownKeyHint } from './unknown-key.ts';
 
@@ -38,6 +39,7 @@ export interface ConfigLayer {
   readonly likelyKeys?: ReadonlyMap<string, string>;
   /** They apply only as far as they prevent a loss of data. */
   readonly likelyValues?: readonly LikelyValue[];
+  readonly doubts?: readonly Doubt[];
 }
 
 /** A setting in effect. */
@@ -62,6 +64,17 @@ export interface EffectiveConfig {
   readonly likelyValues: readonly LikelyValue[];
   /** The name of the file, if it sets nothing. */
   readonly emptyFile: string | undefined;
+  /** Those that no other source settles. */
+  readonly doubts: readonly Doubt[];
+  readonly lostSettings: readonly LostSetting[];
+}
+
+/** A setting of the last start that kept more data than the doubtful configuration does. */
+interface LostSetting extends Doubt {
+  readonly key: ConfigKey;
+  /** Its value at the last start. */
+  readonly text: string;
+  readonly isRestored: boolean;
 }
 
 /** The value of a setting from its highest-priority source. */
@@ -74,9 +87,14 @@ interface Choice {
  * Combines the layers by priority with the defaults, and validates the result.
  *
  * @param machineBytes - the memory of the container or machine, for `memory.max.bytes=auto`. Default: no limit
+ * @param lastSettings - the settings that the data directory has recorded of its last start
  * @throws ConfigError with all problems
  */
-export function resolveConfig(layers: readonly ConfigLayer[], machineBytes?: number): EffectiveConfig {
+export function resolveConfig(
+  layers: readonly ConfigLayer[],
+  machineBytes?: number,
+  lastSettings: Readonly<Record<string, string>> = {},
+): EffectiveConfig {
   const chosen = new Map<ConfigKey, Choice>();
   const chosenForListeners = new Map<ListenerKey, Choice>();
   const problems: ConfigProblem[] = [];
@@ -114,9 +132,27 @@ export function resolveConfig(layers: readonly ConfigLayer[], machineBytes?: num
     entries[configKeys.indexOf(key)] = { key, value: String(value), source: 'default', from: 'default' };
   }
   const file = layers.find(({ kind }) => kind === 'file');
-  const likelyValues =
-    file?.likelyValues?.filter(({ key }) => strength(chosen.get(key)?.layer ?? file) <= strength(file)) ?? [];
+  const sourceOf = (key = ''): ConfigSourceKind => (isConfigKey(key) && chosen.get(key)?.layer.kind) || 'default';
+  const isOverridden = (key?: string): boolean => overridesFile(sourceOf(key));
+  const likelyValues = file?.likelyValues?.filter(({ key }) => !isOverridden(key)) ?? [];
   const safeguards = applySafeguards(values, entries, likelyValues);
+  const emptyFile = Object.keys(file?.values ?? {}).length === 0 ? file?.name : undefined;
+  // A blank variable leaves a setting to the file.
+  const doubts = layers.flatMap(
+    (layer) =>
+      layer.doubts?.filter(({ key }) => !isOverridden(key) && (layer === file || sourceOf(key) !== 'file')) ?? [],
+  );
+  if (emptyFile !== undefined) doubts.push({ reason: `the configuration file ${emptyFile} has no settings` });
+  const lostSettings = safeguardedKeys.flatMap((key): readonly LostSetting[] => {
+    const text = lastSettings[key];
+    const reason = findDoubt(doubts, key)?.reason;
+    if (text === undefined || reason === undefined || isOverridden(key)) return [];
+    const isRestored = !objectStoreKeys.includes(key);
+    const isLost = isRestored
+      ? applySafeguards(values, entries, [{ origin: 'a setting of the last start', key, text }]).size > 0
+      : Boolean(parseSetting(key, text)) && !values[propertyOf(key)];
+    return isLost ? [{ key, text, reason, isRestored }] : [];
+  });
   const ofListeners = chosenForListeners.size === 0 ? {} : { listenerSettings };
   const config = Object.freeze({ ...values, ...ofListeners } as BrokerConfig);
   refuse(findConflicts(config).map((problem) => withForeignNames(problem, chosen)));
@@ -132,8 +168,15 @@ export function resolveConfig(layers: readonly ConfigLayer[], machineBytes?: num
       safeguard: safeguards.get(name) ?? null,
     })),
     likelyValues,
-    emptyFile: Object.keys(file?.values ?? {}).length === 0 ? file?.name : undefined,
+    emptyFile,
+    doubts,
+    lostSettings,
   };
+}
+
+/** Whether a source is a variable or the command line. */
+export function overridesFile(source: ConfigSourceKind): boolean {
+  return configSourceKinds.indexOf(source) > configSourceKinds.indexOf('file');
 }
 
 /** Some values of a Kafka file apply only while no source sets certain other keys. */

@@ -34,7 +34,8 @@ const higherInt = (configured: number, likely?: number): number => higher(config
 
 const ifBoth = (configured: boolean, likely = false): boolean => configured && likely;
 
-const retentionRules: Rules = {
+/** A rule sees the results of those before it. */
+const rules: Rules = {
   logRetentionMs: higherLimit,
   logRetentionBytes: higherLimit,
   // Each policy removes records that the other one keeps.
@@ -46,11 +47,6 @@ const retentionRules: Rules = {
   producerIdExpirationMs: higherInt,
   transactionalIdExpirationMs: higherInt,
   backupRetentionMs: higherLong,
-};
-
-/** A rule sees the results of those before it. */
-const rules: Rules = {
-  ...retentionRules,
   logRetentionCheckIntervalMs: (configured, likely = configured) => higher(configured, likely),
   deleteTopicEnable: ifBoth,
   upgradeAutoFinalize: ifBoth,
@@ -67,13 +63,11 @@ const rules: Rules = {
     higher(configured, likely ?? configured, config.defaultReplicationFactor),
 };
 
-const keysOf = (table: Rules): readonly ConfigKey[] => (Object.keys(table) as (keyof BrokerConfig)[]).map(keyOf);
-
-/** The settings that decide when stored data expires. */
-export const retentionKeys: readonly ConfigKey[] = keysOf(retentionRules);
-
 /** The settings whose absence can lose data, in the order in which to pass them to {@link saferValue}. */
-export const safeguardedKeys: readonly ConfigKey[] = keysOf(rules);
+export const safeguardedKeys: readonly ConfigKey[] = (Object.keys(rules) as (keyof BrokerConfig)[]).map(keyOf);
+
+/** These are not restored from the last start: without its endpoint and credentials, data could go to another store. */
+export const objectStoreKeys: readonly ConfigKey[] = ['backup.location', 'remote.log.storage.system.enable'];
 
 /** @param likely - a parsed value of the setting, or undefined for an invalid one */
 export function saferValue(config: BrokerConfig, key: ConfigKey, likely: unknown): unknown {

@@ -1,5 +1,6 @@
 import { topicConfigs } from '@streambus/metadata';
 import { safeguardedKeys } from '../configuration/safeguards.ts';
+import { toDottedKey } from './misspelled-keys.ts';
 
 /** A line of a properties file as its author probably meant it. */
 export interface Correction {
@@ -29,16 +30,21 @@ const retentionTimes: ReadonlyMap<string, readonly (readonly [string, number])[]
  * @param similar - the setting whose spelling is within two edits
  */
 export function correct(name: string, value: string, similar: string | undefined): Correction | undefined {
-  // The comment marks of other formats: the line is meant to have no effect.
-  if (/^(?:;|\/\/)/.test(name)) return undefined;
+  if (isForeignComment(name)) return undefined;
   const meant = similar ?? safeguardedKeys.find((key) => key === topicConfigs.get(name)?.synonyms[0]?.name);
-  return correctUnit(name, value) ?? (meant === undefined ? undefined : { name: meant, value });
+  return correctUnit(toDottedKey(name), value) ?? (meant === undefined ? undefined : { name: meant, value });
+}
+
+/** A line with the comment mark of another format is meant to have no effect. */
+export function isForeignComment(name: string): boolean {
+  return /^(?:;|\/\/)/.test(name);
 }
 
 function correctUnit(name: string, value: string): Correction | undefined {
-  const [, stem = '', word = ''] = /^(.*)\.(\w+)$/.exec(name) ?? [];
+  const [, given = '', word = ''] = /^(.*)\.(\w+)$/.exec(name) ?? [];
   const [, givenMs] = units.find(([pattern]) => pattern.test(word)) ?? [];
   if (givenMs === undefined) return undefined;
+  const stem = given === 'retention' ? 'log.retention' : given;
   const names = retentionTimes.get(stem) ?? [];
   const nearest = names.findLast(([, ms]) => ms <= givenMs) ?? names[0];
   if (nearest === undefined) return undefined;

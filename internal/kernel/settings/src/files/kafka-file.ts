@@ -1,3 +1,4 @@
+import { brokerConfigs } from '@streambus/metadata';
 import { ForeignValue } from '../configuration/foreign-value.ts';
 import { type ConfigKey, variableOf } from '../registry/config-key.ts';
 
@@ -69,4 +70,10 @@ export class KafkaFile {
   refuse(key: ConfigKey, name: string, problem: string, unless?: ConfigKey): void {
     this.values[key] ??= new ForeignValue(name, { problem }, unless && { unless: [unless] });
   }
+}
+
+/** If several settings define one value, the lowest rank wins: log.retention.ms before .minutes before .hours. */
+export function rankOf(name: string): number {
+  const synonyms = brokerConfigs.get(name)?.definition.synonyms ?? [];
+  return synonyms.findIndex((synonym) => synonym.name === name);
 }

@@ -40,13 +40,7 @@ export interface MisspelledKey {
  * Finds the names of a translated file that are within two edits of a setting, or do not have the form of one. Other
  * unknown names are not suspect, because Apache Kafka passes them to plugins.
  */
-export function findMisspelledKeys(file: KafkaFile): readonly MisspelledKey[] {
-  const known = [
-    ...configKeys.flatMap((key) => [key, ...factsOfKey(key).kafkaNames]),
-    ...brokerConfigs.keys(),
-    ...file.sought,
-    ...settingsWithoutCounterpart.flatMap(({ names }) => names.filter((name) => !name.includes('*'))),
-  ];
+export function findMisspelledKeys(file: KafkaFile, known: readonly string[]): readonly MisspelledKey[] {
   return file.names.flatMap((name): readonly MisspelledKey[] => {
     if (known.includes(name)) return [];
     const isProperty = propertyName.test(name);
@@ -61,13 +55,26 @@ export function findMisspelledKeys(file: KafkaFile): readonly MisspelledKey[] {
     const similar = known.includes(base) ? key : meant && prefix + meant;
     // A word alone, such as `tls`, may be a line of nested YAML.
     const isSetting = similar !== undefined || securityWords.includes(base);
-    return [{ name, similar, hint, isSecurity: isSetting && protects(meant ?? base) }];
+    // A shell may read the same file, and then its exports do reach the broker.
+    const isExport = name.startsWith('export ');
+    return [{ name, similar, hint, isSecurity: isSetting && !isExport && protects(meant ?? base) }];
   });
 }
 
+/** The settings of StreamBus and Apache Kafka. Call it right after the translation: each later read adds its name. */
+export function knownNames(file: KafkaFile): readonly string[] {
+  return [
+    ...configKeys.flatMap((key) => [key, ...factsOfKey(key).kafkaNames]),
+    ...brokerConfigs.keys(),
+    ...file.sought,
+    ...settingsWithoutCounterpart.flatMap(({ names }) => names.filter((name) => !name.includes('*'))),
+  ];
+}
+
 /** `KAFKA_SSL_CLIENT_AUTH`, `--ssl-client-auth` and `sslClientAuth` as `ssl.client.auth`. */
-function toDottedKey(name: string): string {
+export function toDottedKey(name: string): string {
   return name
+    .replace(/^export /, '')
     .replace(/^(?:STREAMBUS|KAFKA(?:_CFG)?)_/, '')
     .replaceAll(/(?<=[a-z])(?=[A-Z])/g, '.')
     .split(/[\W_]+/)

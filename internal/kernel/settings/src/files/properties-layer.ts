@@ -5,12 +5,13 @@ import type { LikelyValue } from '../configuration/safeguards.ts';
 import { parseListenerKey } from '../registry/listener-keys.ts';
 import { factsOfKey, isConfigKey, replacementOf } from '../registry/settings.ts';
 import { type Correction, correct } from './corrections.ts';
+import { findDoubtfulLines } from './doubtful-lines.ts';
 import { parseProperties } from './java-properties.ts';
-import { KafkaFile } from './kafka-file.ts';
+import { KafkaFile, rankOf } from './kafka-file.ts';
 import { adviseLoneBroker, type TranslatedListeners, translateListeners } from './kafka-listeners.ts';
 import { explainFile } from './kafka-notes.ts';
 import { translateQuorum } from './kafka-quorum.ts';
-import { findMisspelledKeys, type MisspelledKey } from './misspelled-keys.ts';
+import { findMisspelledKeys, knownNames, type MisspelledKey } from './misspelled-keys.ts';
 
 /** Whether a configuration file has lines such as `node.id=1`, and is not a JSON object. */
 export function isPropertiesFile(path: string, content: string): boolean {
@@ -25,11 +26,15 @@ export function isPropertiesFile(path: string, content: string): boolean {
  * @throws ConfigError for a misspelled security key, or if the file is for a process that StreamBus does not have
  */
 export function propertiesLayer(path: string, content: string): ConfigLayer {
-  const properties = parseProperties(content.replace(/^\uFEFF/, ''));
+  // Without the escaped space, all lines of the form `export NAME=value` would have the one key `export`.
+  const properties = parseProperties(
+    content.replace(/^\uFEFF/, '').replaceAll(/^[ \t]*export +(?=\w+=)/gm, 'export\\ '),
+  );
   const file = new KafkaFile(properties);
   refuseUnknownTasks(path, file);
   const listeners = translate(file);
-  const misspelled = findMisspelledKeys(file);
+  const known = knownNames(file);
+  const misspelled = findMisspelledKeys(file, known);
   const toProblem = ({ name, hint }: MisspelledKey): ConfigProblem => ({
     code: 'CONFIG_UNKNOWN_KEY',
     message: `${name} (in the file ${path}) is not a configuration key${hint}`,
@@ -46,7 +51,8 @@ export function propertiesLayer(path: string, content: string): ConfigLayer {
     translateCorrected(properties, name, correction),
   );
   const notes = explainFile(file, listeners, misspelled, likelyKeys);
-  const layer = { kind: 'file', name: path, values: file.values, likelyKeys, likelyValues } as const;
+  const doubts = findDoubtfulLines(path, file, known, likelyKeys);
+  const layer = { kind: 'file', name: path, values: file.values, likelyKeys, likelyValues, doubts } as const;
   if (content.trim() !== '') return { ...layer, notes, strictProblems: misspelled.map(toProblem) };
   return {
     ...layer,
@@ -158,10 +164,4 @@ function translateAlike(file: KafkaFile, names: readonly string[]): void {
     const isBoolean = isConfigKey(key) && factsOfKey(key).type === 'boolean';
     file.set(key, name, isBoolean ? scaled.toLowerCase() : scaled);
   }
-}
-
-/** If several settings define one value, the lowest rank wins: log.retention.ms before .minutes before .hours. */
-function rankOf(name: string): number {
-  const synonyms = brokerConfigs.get(name)?.definition.synonyms ?? [];
-  return synonyms.findIndex((synonym) => synonym.name === name);
 }

@@ -40,7 +40,7 @@ export function formatNotes(effective: EffectiveConfig): string {
   return lines.length === 0 ? '' : `${message}:\n${lines.join('')}`;
 }
 
-function notesOf({ notes, nearMisses, emptyFile, entries }: EffectiveConfig): readonly ShownNote[] {
+function notesOf({ notes, nearMisses, emptyFile, lostSettings }: EffectiveConfig): readonly ShownNote[] {
   const shown = notes.map(({ names, reason, isUnknown }): ShownNote => {
     if (!isUnknown) return { names, reason };
     const nearMiss = nearMisses.find(({ name }) => name === names[0]);
@@ -50,11 +50,15 @@ function notesOf({ notes, nearMisses, emptyFile, entries }: EffectiveConfig): re
       nearMiss.safeguard === null ? '' : ` The broker uses "${nearMiss.safeguard}" so that no data is lost`;
     return { names, reason: reason + effect, code: 'SB_MISSPELLED_SETTING' };
   });
-  if (emptyFile === undefined) return shown;
-  for (const { key, value, source } of entries) {
-    if (source !== 'file' || nearMisses.some(({ safeguard }) => safeguard === `${key}=${value}`)) continue;
-    const reason = `is "${value}", so that the empty file deletes nothing that the last start kept`;
-    shown.push({ names: [key], reason, code: 'SB_EMPTY_SETTINGS' });
+  if (emptyFile !== undefined && shown.every(({ code }) => code === undefined))
+    shown.unshift({ names: [emptyFile], reason: 'has no settings', code: 'SB_EMPTY_SETTINGS' });
+  for (const { key, text, reason, isRestored } of lostSettings) {
+    const effect = isRestored ? 'the broker keeps what that value kept' : 'it is off now';
+    shown.push({
+      names: [key],
+      reason: `was "${text}" at the last start, but ${reason}; ${effect}`,
+      code: 'SB_SETTING_LOST',
+    });
   }
   return shown;
 }

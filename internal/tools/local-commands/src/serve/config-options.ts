@@ -10,7 +10,6 @@ import {
   environmentLayer,
   factsOfKey,
   flagOf,
-  isConfigKey,
   type Preset,
   propertyOf,
   resolveConfig,
@@ -92,19 +91,10 @@ export async function readEffectiveConfig(
   const effective = resolveConfig(layers, memoryLimitBytes());
   const files = effective.entries.filter(({ key, source }) => source !== 'default' && namesInputFile.test(key));
   if (files.length > 0) await (await import('./config-files.ts')).refusePipes(context, files);
-  const { config, emptyFile } = effective;
-  if (emptyFile === undefined || config.storage === 'memory') return effective;
-  // With the default retention, a file that was emptied by accident would delete records.
+  const { config, doubts } = effective;
+  if (doubts.length === 0 || config.storage === 'memory') return effective;
   const identity = await readIdentity(context.disk, config.dataDir + subdirectoryOf(options, config));
-  const likelyValues = Object.entries(identity?.lastStart?.retention ?? {}).flatMap(([key, text]) =>
-    isConfigKey(key) ? [{ origin: 'the empty file, from the last start', key, text }] : [],
-  );
-  return resolveConfig(
-    layers.map((layer) =>
-      layer.kind === 'file' ? { ...layer, likelyValues: [...(layer.likelyValues ?? []), ...likelyValues] } : layer,
-    ),
-    memoryLimitBytes(),
-  );
+  return resolveConfig(layers, memoryLimitBytes(), identity?.lastStart?.settings);
 }
 
 /** The path of the first broker's data within `data.dir`: with `dev --brokers`, each broker has a subdirectory. */

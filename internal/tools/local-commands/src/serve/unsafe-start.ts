@@ -5,6 +5,7 @@ import {
   aclProtection,
   ConfigError,
   type EffectiveConfig,
+  findDoubt,
   findLostProtections,
   parseSetting,
 } from '@streambus/settings';
@@ -13,26 +14,45 @@ import { readIdentity } from './stored-data.ts';
 type Ports = Pick<CliContext, 'clock' | 'disk'>;
 
 /**
- * Refuses the mistakes in a configuration file that are harmful only with certain data directories.
+ * Refuses the mistakes in a configuration that are harmful only with certain data directories.
  *
  * @param subdirectory - the path of the first broker's data within `data.dir`
  * @throws ConfigError
  */
 export async function refuseUnsafeStart(effective: EffectiveConfig, ports: Ports, subdirectory = ''): Promise<void> {
-  const { config, emptyFile, likelyValues } = effective;
-  if (config.storage === 'memory' || (emptyFile === undefined && likelyValues.length === 0)) return;
+  const { config, doubts, likelyValues, lostSettings } = effective;
+  if (config.storage === 'memory' || (doubts.length === 0 && likelyValues.length === 0)) return;
   const directory = config.dataDir + subdirectory;
   const identity = await readIdentity(ports.disk, directory);
-  if (identity === undefined) return refuseNewCluster(effective, ports.disk, subdirectory);
-  if (emptyFile === undefined) return;
+  if (identity === undefined) {
+    await refuseNewCluster(effective, ports.disk, subdirectory);
+    return refuseLostDirectory(effective, ports.disk);
+  }
   const recorded = identity.lastStart?.protections;
-  const lost = findLostProtections(recorded ?? [aclProtection], config);
+  const lost = findLostProtections(recorded ?? [aclProtection], effective);
   // Up to 0.3.0, a start left no record. But only a broker with an authorizer accepts ACLs.
   if (lost.length === 0 || (recorded === undefined && !(await hasAcls(directory, ports)))) return;
   const evidence = recorded === undefined ? `${directory} contains` : `the last start of ${directory} had`;
+  const reasons = [...new Set(lost.map(({ reason }) => reason))].join(' and ');
+  // A corrected configuration is no longer doubtful, so the advice must include the settings that keep data.
+  const lines = lostSettings.map(({ key, text }) => `${key}=${text}`).join(' and ');
+  const keeping = lines === '' ? '' : `, together with ${lines} to keep the data`;
   throw new ConfigError({
     code: 'CONFIG_BAD_FILE',
-    message: `the configuration file ${emptyFile} has no settings, which would turn off security that ${evidence}: ${lost.join(', ')}; allowed: the earlier file, or one with authorizer.class.name=none to run without security`,
+    message: `${reasons}, which would turn off security that ${evidence}: ${lost.map(({ name }) => name).join(', ')}; allowed: the earlier settings, or explicit ones in place of the mistake, such as authorizer.class.name=none to run without ACLs${keeping}`,
+  });
+}
+
+/** With `data.dir`, the record of the last start is lost too, unless the broker runs in its data directory. */
+async function refuseLostDirectory({ config, doubts, entries }: EffectiveConfig, disk: Disk): Promise<void> {
+  const doubt = findDoubt(doubts, 'data.dir');
+  if (doubt === undefined || entries.some(({ key, source }) => key === 'data.dir' && source !== 'default')) return;
+  const hasData = (await readIdentity(disk, '.')) !== undefined;
+  if (!hasData && !config.configStrict) return;
+  const objection = hasData ? "although the working directory has a broker's data" : 'which config.strict=true refuses';
+  throw new ConfigError({
+    code: 'CONFIG_BAD_FILE',
+    message: `${doubt.reason}, so the broker would start empty in ${config.dataDir}, ${objection}; allowed: the earlier settings, or data.dir=${config.dataDir} for a new broker`,
   });
 }
 
