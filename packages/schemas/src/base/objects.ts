@@ -1,4 +1,5 @@
 import { isDate, isError, isUint8Array } from '@streambus/runtime';
+import { copyOrigin } from './added-fields.ts';
 import { restoreObject } from './base64.ts';
 import { exactDigitsOf, isObject, opaqueClasses, show } from './json.ts';
 import type { Place } from './place.ts';
@@ -66,6 +67,15 @@ export function checkExpressible(given: unknown, place: Place): void {
   }
 }
 
+/** Copies which fields a decoder has added, at every depth, from a value to the result of parsing its JSON. */
+export function copyOriginToParsed(given: unknown, parsed: unknown, key = ''): void {
+  if (typeof parsed !== 'object' || parsed === null) return;
+  const value = toSerialized(given, [key]);
+  if (typeof value !== 'object' || value === null) return;
+  copyOrigin(value, parsed);
+  for (const [name, part] of Object.entries(parsed)) copyOriginToParsed((value as Properties)[name], part, name);
+}
+
 /** Deeper than any value that can be encoded in practice, and shallow enough for the stack. */
 const maxSnapshotDepth = 1000;
 
@@ -87,6 +97,7 @@ export function snapshot(value: unknown, copies: Map<object, object> = new Map()
   if (!hasOnlyProperties(value)) return value;
   const copy: object = Object.create(Object.getPrototypeOf(value));
   copies.set(value, copy);
+  copyOrigin(value, copy);
   for (const name of Object.getOwnPropertyNames(value)) {
     const get = (): unknown => (value as Properties)[name];
     const isEnumerable = Object.prototype.propertyIsEnumerable.call(value, name);

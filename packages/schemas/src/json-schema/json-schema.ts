@@ -109,7 +109,7 @@ export class JsonSchema implements Schema {
     withPlace(place, () => checkExpressible(value, place));
     // Validate the serialized form, because toJSON() may have changed the value.
     const parsed = parseJson(text, 'INVALID_DATA');
-    return encodeText(validateOmittingAdded(this.root, parsed, text.length) ? formatExactly(parsed) : text);
+    return encodeText(validateOmittingAdded(this.root, parsed, text.length, value) ? formatExactly(parsed) : text);
   }
 
   createExample(): unknown {

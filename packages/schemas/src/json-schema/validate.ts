@@ -1,5 +1,6 @@
 import { omitsAddedField } from '../base/added-fields.ts';
 import { type Json, type JsonObject, show } from '../base/json.ts';
+import { copyOriginToParsed } from '../base/objects.ts';
 import { withPlace } from '../base/place.ts';
 import { refuseData } from '../base/schema-error.ts';
 import { combinationChecks, withUnevaluated } from './combination-keywords.ts';
@@ -44,10 +45,12 @@ export function validate(schema: JsonNode, value: Json, bytes: number): void {
 /**
  * Like {@link validate}, but deletes the added fields that the schema does not allow from the value.
  *
+ * @param original - what was serialized to `value`; it may be what a decoder returned
  * @returns whether it has deleted any
  */
-export function validateOmittingAdded(schema: JsonNode, value: Json, bytes: number): boolean {
+export function validateOmittingAdded(schema: JsonNode, value: Json, bytes: number, original: unknown): boolean {
   if (compile(schema).check(value, new Validation(maxStepsFor(bytes)), undefined) !== invalid) return false;
+  copyOriginToParsed(original, value);
   for (;;) {
     const problem = findProblem(schema, value, bytes);
     if (problem === undefined) return true;

@@ -1,4 +1,5 @@
 import type { BinaryReader } from '@bufbuild/protobuf/wire';
+import { rememberAddedField } from '../base/added-fields.ts';
 import { setOwn } from '../base/json.ts';
 import { maxDepth } from '../base/limits.ts';
 import { refuseData } from '../base/schema-error.ts';
@@ -119,6 +120,7 @@ function finish(value: unknown): unknown {
   for (const field of fields) {
     const part = values.get(field);
     setOwn(record, field.name, part === undefined ? absentValue(field) : finish(part));
+    if (field.added !== undefined) rememberAddedField(record, field.name, field.added);
   }
   return fromMessage(message, record);
 }

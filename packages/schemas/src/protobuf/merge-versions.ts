@@ -1,4 +1,4 @@
-import { rememberAddedField } from '../base/added-fields.ts';
+import { declareAddedField } from '../base/added-fields.ts';
 import { type Field, isMessage, Message, type ProtoEnum } from './model.ts';
 import { isConverted } from './well-known-values.ts';
 
@@ -48,9 +48,9 @@ export class VersionMerger {
       }
       if (holder !== undefined) this.#options.onRenamed();
       const name = holder === undefined ? field.name : `${field.name}#${field.number}`;
+      const added = declareAddedField(name, reader.layout.byName.keys());
       // In a oneof of its own, it cannot displace a field of the reader.
-      byName.set(name, { ...field, name, oneof: field.oneof && `${field.oneof}#added` });
-      rememberAddedField(name, reader.layout.byName.keys(), reader.layout.filled.length === 0);
+      byName.set(name, { ...field, name, oneof: field.oneof && `${field.oneof}#added`, added });
     }
     return Array.from(byName.values(), (field, index) => ({ ...field, index }));
   }

@@ -1,4 +1,5 @@
 import type { DescEnum, DescField, DescMessage } from '@bufbuild/protobuf';
+import type { AddedField } from '../base/added-fields.ts';
 import { Presence, type Scalar, scalarNamed } from './descriptors.ts';
 
 /*
@@ -49,6 +50,8 @@ export interface Field {
   /** The wire type of one value, or of one entry of a map. */
   readonly wireType: WireType;
   readonly isPacked: boolean;
+  /** In a message that is merged from two versions: set if only the writer has it. */
+  readonly added?: AddedField;
 }
 
 export interface ProtoEnum {

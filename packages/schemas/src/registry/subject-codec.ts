@@ -39,9 +39,9 @@ export interface SubjectOptions {
    * The fields of a Protobuf record that has another version than the one that the codec has fetched.
    *
    * - `all`, the default: those of the fetched version, matched by number, and those that only the record's version
-   *   has. If the name of such a field is taken, it is `NAME#NUMBER`. The value, or any copy, can be sent on: an encoder
-   *   of this process whose schema lacks such a field omits it, with one warning. It recognizes the field by its name
-   *   beside another field of its message. In another process, the target subject's current version must have it.
+   *   has. If the name of such a field is taken, it is `NAME#NUMBER`. The value, or any copy, can be sent on. The field
+   *   is written if the target subject's current version has it. Otherwise it is omitted, with one warning, if this
+   *   process has decoded that value for a field of that name, and refused if not.
    * - `fetched`: only those of the fetched version, as in generated classes.
    * - `written`: those of the record's version, with its names.
    */
@@ -141,7 +141,7 @@ const maxUnknownIds = 10_000;
 
 /**
  * Creates a codec for keys or values from a subject's schema, which is fetched once, for the first record. Create
- * a new codec to use a later version; only a Protobuf value with an unknown field makes `encode` look for one.
+ * a new codec to use a later version; only an unknown field from or for Protobuf makes `encode` look for one.
  * An Avro record of an earlier version that this one cannot read is invalid, and
  * one of a later version is decoded with its own schema. Protobuf records of the subject are read by field number (see
  * `protobufFields`); one whose message is unknown or has changed the type of a field is decoded with its own schema.

@@ -1,5 +1,6 @@
-import { reportIfProgrammingError } from '@streambus/runtime';
+import { reportIfProgrammingError, toError } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
+import { collectOmissions, type Encoded, warnOfOmission } from '../base/added-fields.ts';
 import { snapshot } from '../base/objects.ts';
 import { refuseData, SchemaError } from '../base/schema-error.ts';
 import { unknownFieldOf } from '../protobuf/encode.ts';
@@ -7,6 +8,7 @@ import { ProtobufSchema } from '../protobuf/protobuf-schema.ts';
 import { encodeFramed } from '../records/framed-record.ts';
 import { assertNoWriteTransforms } from '../records/write-rules.ts';
 import type { readRegistered } from './registered-schemas.ts';
+import type { Failure } from './registry-request.ts';
 
 export type Registered = Awaited<ReturnType<typeof readRegistered>>;
 
@@ -17,12 +19,12 @@ interface EncoderOptions {
 
 /** Each unknown field causes one request in this time, so that invalid values do not flood the registry. */
 const lookupIntervalMs = 5000;
-/** Further unknown fields are refused without a request. */
+/** Further unknown fields cause no request. */
 const maxLookupsPerInterval = 16;
 
 /**
- * Encodes with the version of a subject that a codec has fetched. A Protobuf value with a field that only the subject's
- * current version has, such as one that another process has decoded, is encoded with that version.
+ * Encodes with the version of a subject that a codec has fetched. The subject's current version is used for a value with
+ * a field that the fetched one would omit or, in Protobuf, refuse.
  */
 export class SubjectEncoder {
   readonly #fetched: Registered;
@@ -31,6 +33,8 @@ export class SubjectEncoder {
   readonly #lookups = new Map<string, Promise<unknown>>();
   #intervalEndMs = 0;
   #later: Registered | undefined;
+  /** Why the last lookup has failed, if it has. */
+  #failure: Failure | undefined;
 
   constructor(fetched: Registered, readCurrent: () => Promise<Registered>, options: EncoderOptions) {
     this.#fetched = fetched;
@@ -40,31 +44,55 @@ export class SubjectEncoder {
 
   encode(value: unknown): Uint8Array | Promise<Uint8Array> {
     try {
-      return this.#encodeWith(this.#fetched, value, this.#options.message);
+      const encoded = this.#encodeWith(this.#fetched, value, this.#options.message);
+      return encoded.omitted.length === 0 ? encoded.bytes : this.#encodeOmitted(snapshot(value), encoded);
     } catch (thrown) {
-      const { schema } = this.#fetched;
-      if (!(schema instanceof ProtobufSchema && isUnknownField(thrown))) throw thrown;
-      return this.#encodeLater(snapshot(value), this.#options.message ?? schema.typeName, thrown);
+      if (!(this.#fetched.schema instanceof ProtobufSchema && isUnknownField(thrown))) throw thrown;
+      return this.#encodeRefused(snapshot(value), thrown);
     }
   }
 
-  async #encodeLater(value: unknown, message: string, refusal: SchemaError): Promise<Uint8Array> {
-    const attempt = (): Uint8Array | SchemaError => {
-      try {
-        return this.#later === undefined ? refusal : this.#encodeWith(this.#later, value, message);
-      } catch (thrown) {
-        if (isUnknownField(thrown)) return thrown;
-        throw thrown;
-      }
+  /** The fetched version has accepted the value, so neither a later one nor an outage makes it fail. */
+  async #encodeOmitted(value: unknown, fetched: Encoded): Promise<Uint8Array> {
+    const best = (): Encoded => {
+      const later = this.#tryLater(value);
+      return isEncoded(later) && later.omitted.length < fetched.omitted.length ? later : fetched;
     };
-    const first = attempt();
-    if (!(first instanceof SchemaError)) return first;
+    const { bytes, omitted } = best();
+    if (omitted.length === 0) return bytes;
+    const lookup = this.#lookUp([...new Set(omitted)].join());
+    // A silent registry would otherwise delay record after record.
+    if (this.#failure === undefined) await lookup;
+    return accept(best());
+  }
+
+  async #encodeRefused(value: unknown, refusal: SchemaError): Promise<Uint8Array> {
+    const first = this.#tryLater(value) ?? refusal;
+    if (isEncoded(first)) return this.#encodeOmitted(value, first);
     await this.#lookUp(unknownFieldOf(first) ?? '');
-    const second = attempt();
-    if (!(second instanceof SchemaError)) return second;
+    const second = this.#tryLater(value) ?? refusal;
+    if (isEncoded(second)) return accept(second);
+    if (!isUnknownField(second)) throw second;
+    const cause = this.#failure;
+    if (cause !== undefined && 'retriable' in cause && cause.retriable === true) {
+      const message = `${second.message}, and the subject's current version is unknown: ${cause.message}`;
+      throw Object.assign(new Error(message, { cause }), { code: second.code, retriable: true });
+    }
     return refuseData(
       `${second.message}; if another process has decoded it from a newer version, set protobufFields to 'fetched' there`,
     );
+  }
+
+  /** @returns undefined if no later version is known */
+  #tryLater(value: unknown): Encoded | Error | undefined {
+    const { schema } = this.#fetched;
+    // A later version may begin with another message.
+    const message = this.#options.message ?? (schema instanceof ProtobufSchema ? schema.typeName : undefined);
+    try {
+      return this.#later && this.#encodeWith(this.#later, value, message);
+    } catch (thrown) {
+      return toError(thrown);
+    }
   }
 
   async #lookUp(field: string): Promise<void> {
@@ -73,20 +101,36 @@ export class SubjectEncoder {
       this.#lookups.clear();
       this.#intervalEndMs = nowMs + lookupIntervalMs;
     }
-    if (!this.#lookups.has(field) && this.#lookups.size < maxLookupsPerInterval) {
-      // Without a response, the refusal stands.
-      const lookup = this.#readCurrent().then((current) => {
-        if (current.id !== this.#fetched.id && current.schema instanceof ProtobufSchema) this.#later = current;
-      }, reportIfProgrammingError);
-      this.#lookups.set(field, lookup);
-    }
+    if (!this.#lookups.has(field) && this.#lookups.size < maxLookupsPerInterval)
+      this.#lookups.set(field, this.#refresh());
     await this.#lookups.get(field);
   }
 
-  #encodeWith({ id, schema, ruleSet }: Registered, value: unknown, message: string | undefined): Uint8Array {
-    if (!this.#options.ignoreRules) assertNoWriteTransforms(ruleSet);
-    return encodeFramed(schema, id, value, message === undefined ? {} : { message });
+  async #refresh(): Promise<void> {
+    try {
+      const current = await this.#readCurrent();
+      const { id, schema } = this.#fetched;
+      this.#later = current.id !== id && current.schema.constructor === schema.constructor ? current : undefined;
+      this.#failure = undefined;
+    } catch (thrown) {
+      reportIfProgrammingError(thrown);
+      this.#failure = thrown as Failure;
+    }
   }
+
+  #encodeWith({ id, schema, ruleSet }: Registered, value: unknown, message: string | undefined): Encoded {
+    if (!this.#options.ignoreRules) assertNoWriteTransforms(ruleSet);
+    return collectOmissions(() => encodeFramed(schema, id, value, message === undefined ? {} : { message }));
+  }
+}
+
+function isEncoded(result: Encoded | Error | undefined): result is Encoded {
+  return result !== undefined && 'omitted' in result;
+}
+
+function accept({ bytes, omitted }: Encoded): Uint8Array {
+  for (const name of omitted) warnOfOmission(name);
+  return bytes;
 }
 
 function isUnknownField(thrown: unknown): thrown is SchemaError {

@@ -337,7 +337,86 @@ it('adds a later Protobuf field without marks or warnings, and still refuses oth
   expect(warnings()).toEqual([]);
   await expect(codec.encode({ sku: 'a', shlef: 'b' }, place)).rejects.toThrow('"shlef"');
   const unrelated = fromSubject({ registry: await startRegistry() });
-  await expect(unrelated.encode({ count: 1, shelf: 'b' }, place)).rejects.toThrow('"shelf"');
+  await expect(unrelated.encode({ count: 1, shelf: 'c' }, place)).rejects.toThrow('"shelf"');
+});
+
+/** Returns a value with a field that its reader's version lacks. */
+async function decodeAdded(type: string, name: string, value: unknown) {
+  const version = (field: string) =>
+    `import "google/protobuf/timestamp.proto"; message User { string id = 1; ${field} }`;
+  const later = version(`${type} ${name} = 2;`);
+  const { registry, record, warnings } = await withLaterVersion(version(''), later, { id: 'a', [name]: value });
+  const codec = fromSubject<Record<string, unknown>>({ registry, protobufFields: 'all' });
+  return { codec, record, warnings, decoded: await codec.decode(record, place) };
+}
+
+const stringFields = (names: string[], type: unknown) => Object.fromEntries(names.map((name) => [name, type]));
+const targets = Object.entries({
+  protobuf: (...names: string[]) =>
+    protobuf(`message Pay { ${names.map((name, index) => `string ${name} = ${index + 1};`).join(' ')} }`),
+  avro: (...names: string[]) => ({ schema: JSON.stringify(avroRecord('Pay', stringFields(names, 'string'))) }),
+  json: (...names: string[]) => ({ schemaType: 'JSON', schema: JSON.stringify(closed(stringFields(names, {}))) }),
+});
+
+/** Returns a codec that has fetched one version of a subject, which then gets another, or an outage. */
+async function outdatedCodec(fetched: object, current: object | 'outage') {
+  const listener = vi.fn<RequestListener>((_, response) =>
+    current === 'outage' ? response.writeHead(503).end() : response.end(JSON.stringify({ id: 2, ...current })),
+  );
+  listener.mockImplementationOnce((_, response) => response.end(JSON.stringify({ id: 1, ...fetched })));
+  const registry = await listen(listener);
+  const codec = fromSubject({ registry });
+  await codec.encode({ id: 'p' }, place);
+  return { registry, codec };
+}
+
+it.each(targets)('writes a decoded field that the current version of the target has: %s', async (name, version) => {
+  const { decoded, warnings } = await decodeAdded('string', name, 'EUR');
+  const { registry, codec } = await outdatedCodec(version('id'), version('id', name));
+  expect(await fromSubject({ registry }).decode(await codec.encode(decoded, place), place)).toEqual(decoded);
+  expect(warnings()).toEqual([]);
+});
+
+it.each(targets)('refuses a hand-written field that has the name of a decoded one: %s', async (_, version) => {
+  await decodeAdded('string', 'currency', 'EUR');
+  const { codec } = await outdatedCodec(version('id'), version('id'));
+  await expect(codec.encode({ id: 'p', currency: 'JPY' }, place)).rejects.toThrow('currency');
+});
+
+it.each(targets)('sends a decoded value on if the current version is unknown or unfit: %s', async (_, version) => {
+  const { decoded } = await decodeAdded('string', 'city', 'Bern');
+  for (const current of ['outage', version('renamed', 'city')] as const) {
+    const { codec } = await outdatedCodec(version('id'), current);
+    expect(await codec.encode(decoded, place)).toEqual(await codec.encode({ id: 'a' }, place));
+  }
+});
+
+it.each(targets)('sends a decoded value on that was reshaped, or changed in place: %s', async (_, version) => {
+  const { decoded } = await decodeAdded('int64', 'serial', 2n ** 60n + 1n);
+  const registry = await listen((_, response) => response.end(JSON.stringify({ id: 1, ...version('user') })));
+  const encode = (value: unknown) => fromSubject({ registry }).encode(value, place);
+  const { id, ...rest } = decoded;
+  for (const value of [{ user: id, ...rest }, Object.assign(decoded, { id: undefined, user: id, serial: 0 })])
+    expect(await encode(value)).toEqual(await encode({ user: id }));
+});
+
+it.each([
+  ['bytes', Uint8Array.of(1, 2)],
+  ['double', Number.NaN],
+  ['google.protobuf.Timestamp', new Date(1000)],
+  ['map<string, User>', { a: { id: 'b' } }],
+])('recognizes a decoded field of the type %s in a copy', async (type, value) => {
+  const { codec, decoded } = await decodeAdded(type, 'typed', value);
+  for (const copy of [{ ...decoded }, structuredClone(decoded), JSON.parse(JSON.stringify(decoded))])
+    expect(await codec.encode(copy, place)).toEqual(await codec.encode({ id: 'a' }, place));
+});
+
+it('sends a copy on after more values than the process remembers', async () => {
+  const { codec, record, decoded } = await decodeAdded('string', 'trace', 'first');
+  for (let trace = 10_000; trace < 45_000; trace++)
+    await codec.decode(Buffer.concat([record.subarray(0, -5), Buffer.from(String(trace))]), place);
+  expect(await codec.encode({ ...decoded }, place)).toEqual(await codec.encode({ id: 'a' }, place));
+  await expect(codec.encode({ trace: 'other' }, place)).rejects.toThrow('"trace"');
 });
 
 it('encodes a field that another process has decoded with the version that has it', async () => {
@@ -352,7 +431,10 @@ it('encodes a field that another process has decoded with the version that has i
   expect(listener).toHaveBeenCalledTimes(2);
   expect(await codec.encode({ width: 1 }, place)).toEqual(plain);
   listener.mockImplementation((_, response) => response.writeHead(503).end());
-  await expect(codec.encode({ girth: 2, widht: 1 }, place)).rejects.toThrow('has no field "widht"');
+  await expect(codec.encode({ girth: 2, widht: 1 }, place)).rejects.toMatchObject({
+    message: expect.stringContaining('has no field "widht"'),
+    retriable: true,
+  });
 });
 
 it('keeps the type of a Protobuf field whose name a later version gives to another type', async () => {
