@@ -41,9 +41,10 @@ export interface Outbox {
    * `delayMs` counts from the call, by the database's clock. Without a `timestamp`, the record has the time at which
    * the relay sent it. A row cannot store a topic's `choosePartition`, so set `partition` instead.
    *
-   * The row of an asynchronous codec is inserted later than the call. With a client of `pg`, the call fails if the
-   * transaction was rolled back by then. An adapter that still accepts queries, as Drizzle's does, would commit the row on
-   * its own, so use `Promise.allSettled` there if anything else can reject.
+   * The row of an asynchronous codec is inserted later than the call. On a client of `pg`, savepoint statements wait for
+   * it, and `commit` and `rollback` wait up to 2 seconds. After that, or with an adapter, the call fails if the transaction
+   * was rolled back. An adapter hides savepoints, and a rollback before the outbox's first insert, so use
+   * `Promise.allSettled` there if anything else can reject.
    *
    * Concurrent calls with the same `transaction` insert in the order of the calls, and one that fails waits for the
    * rest. Records without a key keep their order if they name the same `partition`. Records of a key with equal delays

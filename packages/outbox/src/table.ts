@@ -34,6 +34,7 @@ export class OutboxTable {
   /** The name as a value of the type `regclass`, which has no Unicode escapes. */
   readonly #regclass: string;
   readonly #channel: string | false;
+  #returnsTransactionIds = false;
 
   constructor({ table, schema, channel }: OutboxSettings) {
     this.hasDefaultChannel = channel === undefined;
@@ -61,6 +62,11 @@ export class OutboxTable {
     return this.#channel !== false;
   }
 
+  /** Whether an insert has returned its transaction id. A test double does not, and expects no other query. */
+  get returnsTransactionIds(): boolean {
+    return this.#returnsTransactionIds;
+  }
+
   /** Concurrent `create table if not exists` statements can fail, so a lock serializes them. */
   async install(database: Queryable): Promise<void> {
     await database.query(`select pg_advisory_xact_lock(${lockClass}, 0); ${this.definition}`, []);
@@ -79,8 +85,8 @@ export class OutboxTable {
       returning txid_current()::text as txid${notify}`;
     const values = [row.id, row.topic, row.key, row.value, row.options, row.delayMs, after ?? null];
     if (this.#channel !== false) values.push(this.#channel);
-    const result = (await transaction.query(text, values)) as { rows?: { txid?: string }[] } | undefined;
-    const txid = result?.rows?.[0]?.txid;
+    const txid = transactionIdOf(await transaction.query(text, values));
+    this.#returnsTransactionIds ||= txid !== undefined;
     if (after === undefined || txid === after) return txid;
     if (txid === undefined) {
       const message = `the transaction was rolled back before the row for ${row.topic} had its turn`;
@@ -204,7 +210,10 @@ export class OutboxTable {
 }
 
 export async function currentTransactionId(connection: Queryable): Promise<string | undefined> {
-  const result = await connection.query('select txid_current()::text as txid', []);
+  return transactionIdOf(await connection.query('select txid_current()::text as txid', []));
+}
+
+export function transactionIdOf(result: unknown): string | undefined {
   return (result as { rows?: { txid?: string }[] } | undefined)?.rows?.[0]?.txid;
 }
 

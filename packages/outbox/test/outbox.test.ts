@@ -572,6 +572,61 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
   });
 
   it.each([
+    ['placed_commit', 'begin', ['commit', 'begin'], 'rollback', 1],
+    ['placed_rollback', 'begin', ['rollback', 'begin'], 'commit', 0],
+    ['placed_within', 'begin; savepoint a', ['rollback to savepoint a'], 'commit', 0],
+    ['placed_before', 'begin', ['savepoint a'], 'rollback to savepoint a; commit', 1],
+  ])('keeps the place of a row whose codec queries the client: %s', async (table, before, between, end, count) => {
+    const { outbox } = await setUp(table);
+    const connection = await servers.pool.connect();
+    onTestFinished(() => connection.release());
+    const encode = async (value: string) => {
+      for (const statement of ['select 1', 'savepoint own', 'release own']) await connection.query(statement);
+      return value;
+    };
+    await connection.query(before);
+    const sent = outbox.send(connection, topic(table, { value: { ...text, encode } }), { value: 'a' });
+    for (const statement of between) await connection.query(statement);
+    await sent;
+    await connection.query(end);
+    expect(await countPending(servers.pool, table)).toBe(count);
+  });
+
+  it('passes on queries with a callback, and submittables, behind a row', async () => {
+    ignoreDeprecation();
+    const { outbox } = await setUp('forms');
+    const connection = await servers.pool.connect();
+    onTestFinished(() => connection.release());
+    const select = 'select topic from forms';
+    const [, ...rows] = await Promise.all([
+      outbox.send(connection, 'forms', { value: 'a' }),
+      new Promise((resolve) => connection.query(select, (_, result) => resolve(result.rows[0]))),
+      new Promise((resolve) => connection.query(new pg.Query(select)).on('row', resolve)),
+    ]);
+    expect(rows).toEqual([{ topic: 'forms' }, { topic: 'forms' }]);
+  });
+
+  it.each(['client', 'adapter'])('fails only the call of the transaction that was rolled back: %s', async (kind) => {
+    const table = `next_${kind}`;
+    const { outbox, startRelay, relayed } = await setUp(table);
+    const connection = await servers.pool.connect();
+    onTestFinished(() => connection.release());
+    const tx: Queryable = kind === 'client' ? connection : { query: (sql, values) => connection.query(sql, values) };
+    const encoded = Promise.withResolvers<string>();
+    const slow = topic(table, { value: { ...text, encode: (_: string) => encoded.promise } });
+    await outbox.send(servers.pool, table, { key: 'k', value: 'earlier' });
+    await connection.query('begin');
+    const first = outbox.send(tx, slow, { value: 'first' });
+    for (const statement of ['rollback', 'begin']) await connection.query(statement);
+    const calls = Promise.allSettled([first, outbox.send(tx, table, { key: 'k', value: 'second' })]);
+    encoded.resolve('first');
+    expect(await calls).toMatchObject([{ reason: { code: 'CLIENT_INVALID' } }, { status: 'fulfilled' }]);
+    await connection.query('commit');
+    startRelay();
+    expect(await relayed()).toEqual(['earlier', 'second']);
+  });
+
+  it.each([
     ['lone_inside', ['select 1'], 'commit', 'fulfilled', 1],
     ['lone_aborted', ['rollback'], 'commit', 'rejected', 0],
     ['lone_joined', ['commit', 'begin'], 'rollback', 'rejected', 0],
