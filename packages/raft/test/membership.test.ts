@@ -14,6 +14,7 @@ import {
   type Message,
   MessageType,
   nodeId,
+  term,
 } from '@streambus/raft';
 import { createMemoryCluster } from '@streambus/raft/testing';
 import { createSeededRandom } from '@streambus/runtime/testing';
@@ -268,5 +269,47 @@ describe('chapter 5: snapshots', () => {
     storage.createSnapshot(raft.commit, raft.status().confState, none);
     raft.step(createMessage({ type: MessageType.heartbeatResponse, from: nodeId(2), term: raft.term }));
     expect(work()).toMatchObject([{ type: MessageType.snapshot, to: 2 }]);
+  });
+});
+
+describe('a change whose commit only one node has learned from the lost leader', () => {
+  /** Node 4 gets the longest log, so the others cannot win with its vote. */
+  function interrupt(single: ConfChangeSingle) {
+    const cluster = createMemoryCluster({ voters: 4, seed: 1 });
+    const leader = cluster.elect(1);
+    const exchange = (receives: (to: number) => boolean): void => {
+      for (const { id } of cluster.nodes) cluster.process(id);
+      for (const { to } of [...cluster.inFlight]) cluster[receives(to) ? 'deliver' : 'drop'](0);
+    };
+    leader.raft.proposeConfChange(change([single]));
+    exchange(() => true);
+    leader.raft.propose([new Uint8Array(1)]);
+    exchange((to) => to === 1 || to === 4);
+    exchange((to) => to === 4);
+    cluster.crash(1);
+    cluster.settle();
+    return cluster;
+  }
+
+  it.each([
+    ['a removal', remove(4)],
+    ['a demotion', addLearner(4)],
+  ])('does not end the elections: %s', (_, single) => {
+    const cluster = interrupt(single);
+    expect([2, 3, 4].filter((id) => cluster.node(id).confState.voters.length === 3)).toEqual([4]);
+    cluster.tickUntil(() => cluster.leader() !== undefined, 200);
+    expect(cluster.leader()?.confState.voters).toEqual([1, 2, 3]);
+  });
+
+  it.each([
+    ['commits it, and follows no leader from before that term', 0, true],
+    ['ignores it if its own entry has another term', 1, false],
+  ])('a node that learns of it in a pre-vote %s', (_, termDifference, commits) => {
+    const { raft, lastIndex } = interrupt(remove(4)).node(2);
+    const before = { term: raft.term, commit: raft.commit };
+    const report = { commit: lastIndex, rejectHint: logIndex(raft.term + termDifference) };
+    raft.forgetLeader();
+    raft.step(createMessage({ type: MessageType.preVote, from: nodeId(3), to: nodeId(2), term: term(9), ...report }));
+    expect({ term: raft.term, commit: raft.commit }).toEqual(commits ? { term: 8, commit: lastIndex } : before);
   });
 });

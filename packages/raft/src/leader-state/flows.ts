@@ -65,6 +65,8 @@ export class Probing implements Transitions {
 
   /** Confirming the known match is news too: it ends the search. */
   onAcknowledged(index: LogIndex, match: LogIndex): Flow | undefined {
+    // Index 0 also comes in response to a late message of an earlier term, and then says nothing about the log.
+    if (index === 0 && this.anchor > 0) return undefined;
     return index >= match ? new Streaming(index, this.#limits) : undefined;
   }
 

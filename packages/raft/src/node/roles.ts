@@ -40,11 +40,13 @@ export interface Leader {
   clock: number;
   /** When the next periodic heartbeat is due. */
   heartbeatAt: number;
-  /** When the next quorum check is due, which is also the deadline of a transfer. */
+  /** When the next quorum check is due. */
   checkAt: number;
   replicas: ReplicaSet;
   /** The voter to which the leadership is being handed (section 3.10). */
   transferTarget: NodeId | undefined;
+  /** When that transfer counts as failed. */
+  transferEndsAt: number;
   /** The index up to which the log may hold a membership change that is not applied. */
   changeBarrier: LogIndex;
   /** The payload of the accepted proposals that are not applied yet. */

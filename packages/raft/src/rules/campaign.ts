@@ -5,6 +5,7 @@ import type { Campaigner, ElectionTimer } from '../node/roles.ts';
 import { emptyBytes } from '../types/entry.ts';
 import { nextTerm, type Term } from '../types/identifiers.ts';
 import { type Message, MessageType } from '../types/message.ts';
+import { commitReport } from './commit-reports.ts';
 import { heedObjection } from './objections.ts';
 import { takeOffice } from './office.ts';
 import { hasUnappliedChange, recoverCommit } from './pending-changes.ts';
@@ -88,7 +89,11 @@ function startElection(node: NodeState, context: Uint8Array): void {
 function canvass(node: NodeState, type: VoteRequestType, term: Term, context: Uint8Array): void {
   const { lastIndex: index, lastTerm: logTerm } = node.log;
   for (const to of allVoters(node.membership)) {
-    node.send(to === node.id ? { type: responseTypeOf(type), to, term } : { type, to, term, index, logTerm, context });
+    node.send(
+      to === node.id
+        ? { type: responseTypeOf(type), to, term }
+        : { type, to, term, index, logTerm, context, ...commitReport(node) },
+    );
   }
 }
 

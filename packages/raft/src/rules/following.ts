@@ -2,7 +2,7 @@ import { toMembership } from '../membership/membership.ts';
 import type { NodeState } from '../node/node-state.ts';
 import type { Follower } from '../node/roles.ts';
 import { namesMember } from '../types/conf-state.ts';
-import { asIndex, minIndex } from '../types/identifiers.ts';
+import { asIndex, minIndex, noNode } from '../types/identifiers.ts';
 import { type Message, MessageType } from '../types/message.ts';
 import type { Snapshot } from '../types/snapshot.ts';
 import { contradictsCommitted, refuseLeader } from './lost-entries.ts';
@@ -13,6 +13,13 @@ import { acknowledgement } from './messages.ts';
 /** Handles an append, a heartbeat or a snapshot of the current term. Only that term's leader sends them. */
 export function handleLeaderMessage(node: NodeState, message: Message): void {
   const { role } = node;
+  if (node.leader !== noNode && node.leader !== message.from) {
+    const fields = { term: node.term, leader: node.leader, other: message.from };
+    node.logger.error(
+      fields,
+      'raft found two leaders in one term: a voter has lost its vote, or two clusters are connected',
+    );
+  }
   if (role.kind === 'leader' || node.markedTerm === node.term) return;
   // A campaigner learns here that another node has won.
   const follower = role.kind === 'follower' ? role : node.follow(message.from);

@@ -19,7 +19,7 @@ export function handleTransferRequest(node: NodeState, leader: Leader, target: N
     return;
   }
   leader.transferTarget = target;
-  leader.checkAt = leader.clock + node.settings.electionTimeoutTicks;
+  leader.transferEndsAt = leader.clock + node.settings.electionTimeoutTicks;
   const replica = leader.replicas.of(target);
   if (!handOverIfCaughtUp(node, leader, replica)) update(node, leader, replica);
 }

@@ -4,6 +4,7 @@ import { entriesBytes } from '../types/entry.ts';
 import { noNode } from '../types/identifiers.ts';
 import { type Message, MessageType } from '../types/message.ts';
 import { campaign, countVote, tickElectionTimer } from './campaign.ts';
+import { learnCommit } from './commit-reports.ts';
 import { confirmApplied, confirmWrite } from './confirmations.ts';
 import { handleLeaderMessage } from './following.ts';
 import { forward, forwardProposal } from './forwarding.ts';
@@ -70,6 +71,11 @@ function receiveFromEarlierTerm(node: NodeState, message: Message): void {
         node.send({ type: MessageType.appendResponse, to: message.from });
       }
       return;
+    case MessageType.vote:
+      // Without pre-vote, only this tells a candidate the term of a voter that campaigns among former members.
+      if (node.settings.checkQuorum && !node.settings.preVote)
+        node.send({ type: MessageType.voteResponse, to: message.from, reject: true });
+      return;
     case MessageType.preVote:
       // The sender cannot win until it learns the current term.
       node.send({ type: MessageType.preVoteResponse, to: message.from, reject: true });
@@ -95,10 +101,12 @@ function dispatch(node: NodeState, message: Message): void {
     case MessageType.vote:
     case MessageType.preVote:
       handleVoteRequest(node, message);
+      learnCommit(node, message);
       return;
     case MessageType.voteResponse:
     case MessageType.preVoteResponse:
       countVote(node, message);
+      learnCommit(node, message);
       return;
     case MessageType.campaign:
       campaign(node, 'timeout');

@@ -33,6 +33,7 @@ export function takeOffice(node: NodeState): void {
       member === id ? Replica.ofLeader(id, lastIndex, settings) : Replica.inherited(member, lastIndex, settings),
     ),
     transferTarget: undefined,
+    transferEndsAt: 0,
     // Any inherited entry may be a membership change.
     changeBarrier: lastIndex,
     uncommittedBytes: 0,
@@ -51,9 +52,9 @@ export function tickLeader(node: NodeState, leader: Leader): void {
   if (leader.clock >= leader.checkAt) {
     leader.checkAt = leader.clock + settings.electionTimeoutTicks;
     if (settings.checkQuorum) checkQuorum(node, leader);
-    // A transfer that takes an election timeout has failed (section 3.10).
-    if (node.role === leader) cancelTransfer(node, leader);
   }
+  // A transfer that takes an election timeout has failed (section 3.10).
+  if (node.role === leader && leader.clock >= leader.transferEndsAt) cancelTransfer(node, leader);
   if (node.role === leader && leader.clock >= leader.heartbeatAt) {
     leader.heartbeatAt = leader.clock + settings.heartbeatTimeoutTicks;
     sendPeriodicHeartbeats(node, leader);

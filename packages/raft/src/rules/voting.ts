@@ -3,6 +3,7 @@ import type { NodeState } from '../node/node-state.ts';
 import type { Follower } from '../node/roles.ts';
 import { noNode, termBefore } from '../types/identifiers.ts';
 import { type Message, MessageType } from '../types/message.ts';
+import { commitReportFor } from './commit-reports.ts';
 import { objectionTo } from './objections.ts';
 
 /*
@@ -34,7 +35,11 @@ export function handleVoteRequest(node: NodeState, request: Message): void {
   node.logger.info({ term: node.term, from, granted, real, vote: node.vote }, 'raft answered a vote request');
 
   const type = responseTypeOf(request.type);
-  node.send(granted ? { type, to: from, term } : { type, to: from, reject: true, ...objectionTo(node, request) });
+  node.send(
+    granted
+      ? { type, to: from, term }
+      : { type, to: from, reject: true, ...commitReportFor(node, request), ...objectionTo(node, request) },
+  );
   if (granted && real) {
     node.voteFor(from);
     if (node.role.kind !== 'leader') node.role.timer.elapsed = 0;

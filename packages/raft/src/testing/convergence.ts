@@ -12,19 +12,12 @@ export function hasConverged(cluster: MemoryCluster): boolean {
   return leader.confState.voters.every((id) => cluster.node(id).appliedIndex === commit);
 }
 
-/** Whether no node could win an election if every message arrived. */
-export function isStuck(cluster: MemoryCluster): boolean {
-  if (cluster.leader() !== undefined) return false;
-  return !cluster.nodes.some((candidate) => {
-    const { voters, votersOutgoing } = candidate.raft.status().confState;
-    const own = lastId(candidate);
-    const mayVote = (id: NodeId): boolean => {
-      const other = lastId(cluster.node(id));
-      return own.term > other.term || (own.term === other.term && own.index >= other.index);
-    };
-    const member = voters.includes(candidate.id) || votersOutgoing.includes(candidate.id);
-    return member && isQuorum({ voters, votersOutgoing }, mayVote);
-  });
+/** Whether the running nodes are a quorum of each membership that one of them has. */
+export function hasRunningQuorum(cluster: MemoryCluster): boolean {
+  const isRunning = (id: NodeId): boolean => cluster.node(id).running;
+  const memberships = cluster.nodes.filter(({ running }) => running).map(({ raft }) => raft.status().confState);
+  const known = memberships.filter(({ voters }) => voters.length > 0);
+  return known.length > 0 && known.every((membership) => isQuorum(membership, isRunning));
 }
 
 /**
@@ -44,9 +37,4 @@ export function hasUnheardVoter(cluster: MemoryCluster): boolean {
   };
   const ahead = cluster.nodes.filter(isAhead);
   return ahead.some(({ id }) => leader.confState.voters.includes(id)) && !ahead.some(asksLeader);
-}
-
-function lastId(node: MemoryNode): { readonly index: number; readonly term: number } {
-  const { lastIndex } = node;
-  return { index: lastIndex, term: node.termAt(lastIndex) ?? 0 };
 }

@@ -46,10 +46,8 @@ export interface RandomScheduleReport {
   /** Ticks from the end of the faults to a leader with every voter caught up. */
   readonly recoveryTicks: number;
   /**
-   * False if no leader can be elected even on a healthy network: members disagree about the voters, and a required
-   * voter has the longer log. This happens when a leader removes or demotes itself and is lost before any other
-   * node learns of it. Without pre-vote and check-quorum it also happens when a voter missed the replacement of all
-   * members it knew, and campaigns among former voters. It never happens with a fixed membership.
+   * False only without pre-vote and check-quorum, if a voter missed the replacement of all members that it knew, and
+   * campaigns among former voters. It never happens with a fixed membership.
    */
   readonly converged: boolean;
 }

@@ -5,7 +5,7 @@ import { emptyBytes } from '../types/entry.ts';
 import { isProposalDropped } from '../types/errors.ts';
 import { type LogIndex, type NodeId, nodeId } from '../types/identifiers.ts';
 import { type Message, MessageType } from '../types/message.ts';
-import { hasConverged, hasUnheardVoter, isStuck } from './convergence.ts';
+import { hasConverged, hasRunningQuorum, hasUnheardVoter } from './convergence.ts';
 import { MembershipCheck } from './membership-check.ts';
 import { createMemoryCluster, type MemoryCluster } from './memory-cluster.ts';
 import type { MemoryNode } from './memory-node.ts';
@@ -23,7 +23,7 @@ import { SafetyCheck } from './safety-check.ts';
  * freshness of reads are checked after every step.
  *
  * With `membershipChanges`, nodes also miss several changes, and catch up with a slow apply thread or a crash in the
- * middle of a write.
+ * middle of a write. At the end, changes are interrupted, and a quorum has to elect a leader while one node stays down.
  *
  * Nodes tick independently, except with `leaseBased` reads, because leases require synchronized clock rates.
  *
@@ -34,7 +34,9 @@ export function runRandomSchedule(options: RandomScheduleOptions): RandomSchedul
   let step = 0;
   try {
     for (; step < options.steps; step += 1) schedule.step();
-    return schedule.recover();
+    const report = schedule.recover();
+    if (options.membershipChanges === true) for (let count = 0; count < 3; count += 1) schedule.interruptChange();
+    return report;
   } catch (error) {
     throw new Error(`seed ${options.seed}, step ${step}: ${error instanceof Error ? error.message : String(error)}`, {
       cause: error,
@@ -132,6 +134,28 @@ class Schedule {
       recoveryTicks,
       converged: hasConverged(cluster),
     };
+  }
+
+  /** Loses the leader and all messages while only some nodes know that a change is committed. */
+  interruptChange(): void {
+    const cluster = this.#cluster;
+    const leader = cluster.leader();
+    if (leader === undefined || !hasConverged(cluster)) return;
+    const subject = this.#pick(cluster.nodes);
+    if (this.#random.below(4) === 0) this.#changeMembers(leader);
+    else this.#toggle(leader, subject.id, ConfChangeType.addNode);
+    // The change reaches most nodes. Its commit reaches few, with an entry that makes their logs the longest.
+    const most = cluster.nodes.filter((node) => node === leader || this.#random.below(8) > 0);
+    this.#exchange(most, this.#pick([2, 2, 4]));
+    this.#propose(leader);
+    this.#exchange([leader, this.#pick([subject, this.#pick(cluster.nodes)])], 2);
+    while (cluster.inFlight.length > 0) cluster.drop(0);
+    cluster.crash(leader.id);
+    cluster.tickUntil(() => cluster.leader() !== undefined || !hasRunningQuorum(cluster), maxRecoveryTicks);
+    this.#safety.check();
+    cluster.restart(leader.id);
+    cluster.tickUntil(() => hasConverged(cluster) || this.#isStuck(), maxRecoveryTicks);
+    this.#safety.check();
   }
 
   #chooseActions(): readonly Action[] {
@@ -330,10 +354,14 @@ class Schedule {
 
   /** Adds a spare node as a learner, or removes it. Most random changes would be refused, or depose the leader. */
   #toggleSpare(leader: MemoryNode): void {
+    this.#toggle(leader, this.#pick(this.#cluster.nodes.slice(this.#options.voters)).id, ConfChangeType.addLearnerNode);
+  }
+
+  /** Gives a node a role, or removes it if it has at least that role. */
+  #toggle(leader: MemoryNode, id: NodeId, addition: ConfChangeType): void {
     const { voters, votersOutgoing, learners } = leader.confState;
-    const { id } = this.#pick(this.#cluster.nodes.slice(this.#options.voters));
-    const type =
-      learners.includes(id) || voters.includes(id) ? ConfChangeType.removeNode : ConfChangeType.addLearnerNode;
+    const hasRole = voters.includes(id) || (addition === ConfChangeType.addLearnerNode && learners.includes(id));
+    const type = hasRole ? ConfChangeType.removeNode : addition;
     // A joint membership has to be left first.
     const changes = votersOutgoing.length > 0 ? [] : [{ type, nodeId: id }];
     const change = { transition: ConfChangeTransition.auto, changes, context: emptyBytes };
@@ -451,9 +479,8 @@ class Schedule {
 
   #isStuck(): boolean {
     const { membershipChanges, raft } = this.#options;
-    if (membershipChanges !== true) return false;
     const ignoresEarlierTerms = raft?.preVote === false && raft.checkQuorum === false;
-    return isStuck(this.#cluster) || (ignoresEarlierTerms && hasUnheardVoter(this.#cluster));
+    return membershipChanges === true && ignoresEarlierTerms && hasUnheardVoter(this.#cluster);
   }
 
   #try(node: MemoryNode, action: () => void): void {

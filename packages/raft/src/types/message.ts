@@ -102,7 +102,7 @@ export interface Message {
   readonly reject: boolean;
   /**
    * `appendResponse` with `reject`: the index up to which the follower's log may match the leader's (section 3.5,
-   * faster backtracking).
+   * faster backtracking). A vote request or its rejection: the term of the entry at `commit`.
    */
   readonly rejectHint: LogIndex;
   /**

@@ -57,8 +57,10 @@ export function describeMessageType(type: MessageType): string {
 export function describeMessage(message: Message): readonly string[] {
   const { from, to, type, term, logTerm, index } = message;
   let head = `${target(from)}->${target(to)} ${describeMessageType(type)} Term:${term} Log:${logTerm}/${index}`;
-  if (message.reject) head += ` Rejected (Hint: ${message.rejectHint})`;
-  if (message.commit !== 0) head += ` Commit:${message.commit}`;
+  // Elections also report a committed position here, which etcd's do not (docs/internals/raft-and-etcd.md).
+  const { commit, rejectHint } = /vote/i.test(messageTypeName(type)) ? { commit: 0, rejectHint: 0 } : message;
+  if (message.reject) head += ` Rejected (Hint: ${rejectHint})`;
+  if (commit !== 0) head += ` Commit:${commit}`;
   if (message.vote !== 0) head += ` Vote:${message.vote}`;
   const lines = [head];
   const [first, ...rest] = message.entries;

@@ -40,6 +40,13 @@ export const largeCases = {
   heartbeats: { ...threeVoters, candidates: [[1]], proposals: 1, heartbeats: true },
   'a proposal and a restart': { ...threeVoters, candidates: [[1], [2]], proposals: 1, restarts: 1 },
   'a simple change': { ...threeVoters, candidates: [[1], [2]], change: changeOf([removeNode, 1]) },
+  'a change that an election reports': {
+    membership: createConfState([nodeId(1), nodeId(2)]),
+    options: { preVote: true },
+    candidates: [[1], [2]],
+    change: changeOf([removeNode, 1]),
+    proposals: 1,
+  },
   'a joint change that is left': { ...twoVoters, change: learnerReplacesVoters },
   'a joint change that is not left': {
     ...twoVoters,
