@@ -59,7 +59,7 @@ it('lists, shows, retries and discards failed jobs', async () => {
     stderr: `streambus: cannot retry the job x: ${name} has no such failed job\n`,
   });
   expect(await run('discard', name, 'b')).toMatchObject({ code: 0, stdout: 'deleted job b\n' });
-  expect(JSON.parse((await run('retry', name, '--all', '--json')).stdout)).toEqual({ jobs: 2 });
+  expect(JSON.parse((await run('retry', name, '--all', '--json')).stdout)).toEqual({ jobs: 2, skipped: 0 });
   expect(await mails.counts()).toEqual({ waiting: 3, active: 0, delayed: 0, failed: 0 });
 });
 

@@ -3,7 +3,7 @@ import { apiRoutes } from '@streambus/console';
 import { type Logger, silentLogger } from '@streambus/runtime';
 import { createTopic, fresh, useBroker } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { ResetRequest } from '../src/schemas/groups.ts';
 import type { JobPage } from '../src/schemas/queues.ts';
 import { callApi } from './console-client.ts';
@@ -103,7 +103,9 @@ it('lists the failed jobs of all partitions newest first, and finds text in thei
   for (const text of ['MAILBOX', 'to 7.', 'mail-7']) expect(await find(text)).toMatchObject([{ id: 'mail-7' }]);
 });
 
-it('lists failed jobs in either order, and logs one warning if a request names none', async () => {
+it('lists failed jobs in either order, and logs one upgrade notice if a request names none', async () => {
+  vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', '1');
+  onTestFinished(() => void vi.unstubAllEnvs());
   const lines: string[] = [];
   const logger: Logger = {
     ...silentLogger,

@@ -62,5 +62,7 @@ it('warns of an unknown option of createTopic, and continues', async () => {
   const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => emitWarning.mockRestore());
   await expect(call('createTopic', ['orders', { numPartitions: 4 }])).rejects.toMatchObject({ code: 'CLIENT_CLOSED' });
-  expect(emitWarning.mock.calls).toMatchObject([[expect.stringContaining('numPartitions'), 'StreamBusWarning']]);
+  expect(emitWarning.mock.calls).toMatchObject([
+    [expect.stringContaining('numPartitions'), 'StreamBusWarning', 'SB_UNKNOWN_OPTION'],
+  ]);
 });

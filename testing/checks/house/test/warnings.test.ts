@@ -9,10 +9,10 @@ const sources = globSync('{apps/*,internal/*/*,packages/*}/src/**/*.ts', { cwd: 
   .filter((path) => !path.endsWith('.test.ts'))
   .map((path) => ({ path, text: read(path) }));
 
-/** The calls that emit a process warning, each up to the end of its statement, and name no code. */
+/** The calls that emit a process warning, each up to the end of its statement, and name no code. An error that is passed on keeps its own. */
 function callsWithoutCode(text: string): string[] {
   const calls = text.match(/\b(warnOnce|emitWarning)\(.*?\)[;,]$/gms) ?? [];
-  return calls.filter((call) => !/'SB_\w+'|\bcode\b/.test(call));
+  return calls.filter((call) => !/'SB_\w+'|\bcodes?\b|^emitWarning\(thrown\)/.test(call));
 }
 
 it('the table of warnings has one row for each code of the sources', () => {

@@ -1,7 +1,6 @@
 import { adviseOnFilter, compileFilter, type Filterable, FilterError } from '@streambus/filter';
 import { InvalidArgumentError } from 'commander';
 import { CliError } from '../base/errors.ts';
-import type { StrictOption } from '../options/strict.ts';
 import { bytesOf, type ConsumedRecord } from './record.ts';
 
 /** Decides whether a record is printed. */
@@ -27,7 +26,7 @@ export function filterOption(expression: string): RecordFilter {
 }
 
 /** `--strict` may follow `--filter`, so it is applied after all options are read. @throws CliError CLI_USAGE */
-export function checkStrictFilter(filter: RecordFilter | undefined, { strict }: StrictOption): void {
+export function checkStrictFilter(filter: RecordFilter | undefined, { strict }: { readonly strict?: true }): void {
   try {
     if (strict) compileFilter(filter?.expression ?? '', { strict });
   } catch (thrown) {

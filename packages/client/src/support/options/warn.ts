@@ -5,7 +5,8 @@ const code = 'SB_CONSUMER_ERROR';
 
 /** Emits a process warning, which Node.js prints. @param context - says where it happened */
 export function warn(thrown: unknown, context?: string): void {
-  if (context === undefined && thrown instanceof Error && 'code' in thrown) process.emitWarning(thrown);
+  // Listeners of the event `warning` may check the error's class and its own code.
+  if (context === undefined && thrown instanceof Error) process.emitWarning(thrown);
   else {
     const warning = new Error(describe(thrown, context), { cause: thrown });
     const detail = thrown instanceof Error ? thrown.stack : undefined;
@@ -15,7 +16,7 @@ export function warn(thrown: unknown, context?: string): void {
 
 /** Like {@link warn}, and also logs it as an error. The client's default logger drops those, so nothing is printed twice. */
 export function warnAndLog(logger: Logger, fields: LogFields, thrown: unknown, context?: string): void {
-  logger.error({ ...fields, code, err: thrown }, describe(thrown, context));
+  logger.error({ ...fields, err: thrown }, describe(thrown, context));
   warn(thrown, context);
 }
 
