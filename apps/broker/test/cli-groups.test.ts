@@ -169,9 +169,7 @@ it('changes the settings of groups, also before they exist', async () => {
   const reset = 'share.auto.offset.reset';
   const plan = await groups('alter', 'packers', '--config', `${reset}=earliest`, '--dry-run');
   expect(plan.stdout).toMatch(/^GROUP +SETTING +FROM +TO\npackers +share\.auto\.offset\.reset +latest +earliest\n$/);
-  expect(plan.stderr).toBe(
-    'streambus: there is no group "packers" (the settings apply as soon as the group exists) [SB_GROUP_SETTING_UNUSED]\n',
-  );
+  expect(plan.stderr).toBe('streambus: there is no group "packers" (the settings apply as soon as the group exists)\n');
   await commit('packers', { 0: 6 });
   const settings = async (): Promise<unknown> =>
     JSON.parse((await groups('describe', 'packers', '--json')).stdout)[0].configs;

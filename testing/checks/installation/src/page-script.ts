@@ -23,8 +23,6 @@ export interface Treatment {
 export interface PagePlan {
   /** What the page assumes. Default: a broker on port 9092. */
   readonly setUp?: string;
-  /** The codes of the warnings that the page provokes on purpose. Any other warning fails its test. */
-  readonly shownWarnings?: readonly string[];
   readonly steps?: Readonly<Record<string, Treatment>>;
 }
 

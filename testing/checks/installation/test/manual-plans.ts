@@ -103,14 +103,15 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     steps: {
       '/health/': healthCheck,
       '# other brokers lead its partitions': {
-        before: `stop; unset STREAMBUS_COMMAND_CONFIG; streambus certs create --brokers 3; broker --brokers 4; ${orders}; echo {} > broker.json`,
+        before: `stop; unset STREAMBUS_COMMAND_CONFIG; streambus certs create --brokers 3; broker --brokers 4; ${orders}; ${ownConfig}`,
       },
       '3001': { skip: 'needs a machine with several processes' },
       '1004': { skip: 'needs a machine with several processes' },
     },
   },
   'docs/reference/command-line.md': {
-    setUp: `broker; ${schemaInGit('schemas/order.avsc')}
+    setUp: `${withAcls}; ${schemaInGit('schemas/order.avsc')}
+      streambus acls add billing --allow read --topic orders
       printf 'id,name\\n7,Ann\\n' > customers.csv
       echo '{"total":200,"customer":"ann"}' | streambus produce orders --header source=web`,
     steps: {
@@ -282,7 +283,8 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   'docs/guides/partitions-without-a-leader.md': withOrders,
   'docs/guides/lost-majority.md': { setUp: `broker --brokers 3; ${orders}` },
   'docs/guides/passwords.md': {
-    setUp: `${withAcls}; echo secret | streambus users add billing; streambus acls add billing --allow read --topic orders`,
+    setUp: `${withAcls} --set listeners=PLAINTEXT://127.0.0.1:9092,SASL_PLAINTEXT://127.0.0.1:9094
+      echo secret | streambus users add billing; streambus acls add billing --allow read --topic orders`,
     steps: { '--user admin': { skip: 'needs a listener with SASL' } },
   },
   'docs/guides/disk-full.md': withOrders,
@@ -382,7 +384,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   },
   'docs/tutorials/three-brokers.md': { setUp: '', steps: { startCluster: { before: 'stop' } } },
   'docs/reference/troubleshooting.md': {
-    setUp: 'broker; echo {} > broker.json; echo 127.0.0.1 HOST >> /etc/hosts',
+    setUp: `broker; ${ownConfig}; echo 127.0.0.1 HOST >> /etc/hosts`,
     steps: { 'HOST:PORT': { replace: { PORT: '9092' } } },
   },
   'docs/guides/upgrade.md': {

@@ -72,8 +72,7 @@ describe.skipIf(!canRun)(
       expect(output).toMatch(/^the end$/m);
       const served = globSync(join(outer, '**/serve-*.log')).map((log) => readFileSync(log, 'utf8'));
       const warnings = [output, ...served].flatMap((text) => text.match(/^.*(\bSB_[A-Z]|StreamBusWarning).*$/gm) ?? []);
-      const { shownWarnings = [] } = plans[path] ?? {};
-      expect(warnings.filter((line) => !shownWarnings.some((code) => line.includes(code)))).toEqual([]);
+      expect(warnings).toEqual([]);
     });
   },
 );

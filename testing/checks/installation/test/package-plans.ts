@@ -18,8 +18,9 @@ const handler = (name: string): string => `const ${name} = (value) => (console.l
 export const packagePlans: Readonly<Record<string, PagePlan>> = {
   'docs/guides/client-service.md': { steps: { 'bakery-orders': { until: 'health check on port' } } },
   'docs/guides/dead-letters.md': {
-    setUp: 'broker; streambus topics create orders; streambus topics create orders-failed',
+    setUp: 'broker; streambus topics create orders',
     steps: {
+      createTopic: client(''),
       isOutage: {
         within: `
           import { connect, json, text, topic } from '@streambus/client';

@@ -54,13 +54,11 @@ async function alter(names: readonly string[], options: AlterOptions, context: C
   await alterSettings(transport, 'group', names, changes, { validateOnly: true });
   if (options.dryRun !== true) await alterSettings(transport, 'group', names, changes, { validateOnly: false });
   const { found, missing, describeMissing } = await findGroups(transport, names);
-  for (const name of missing) {
-    advise(
-      context,
-      `${toCell(describeMissing(name))} (the settings apply as soon as the group exists)`,
-      'SB_GROUP_SETTING_UNUSED',
+  // This is not a warning: settings such as share.auto.offset.reset have to precede the group's first member.
+  for (const name of missing)
+    context.stderr.write(
+      `streambus: ${toCell(describeMissing(name))} (the settings apply as soon as the group exists)\n`,
     );
-  }
   for (const group of found) {
     const unused = unusedSettings(group, changes);
     if (unused.length === 0) continue;
