@@ -110,7 +110,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     },
   },
   'docs/reference/command-line.md': {
-    setUp: `${withAcls}; ${schemaInGit('schemas/order.avsc')}
+    setUp: `${withAcls}
       streambus acls add billing --allow read --topic orders
       printf 'id,name\\n7,Ann\\n' > customers.csv
       echo '{"total":200,"customer":"ann"}' | streambus produce orders --header source=web`,
@@ -121,6 +121,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
       // Without a terminal, jq prints only at the end of its input.
       '--json-values': { replace: { '--json-values': '--json-values --from-beginning --max-messages 1' } },
       'doctor --config': { before: ownConfig, replace: configFile },
+      'schemas register orders-value': { before: schemaInGit('schemas/order.avsc') },
       'value.count > 1': { until: 'coffee' },
     },
   },
