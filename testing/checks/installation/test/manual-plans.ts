@@ -121,7 +121,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
       // Without a terminal, jq prints only at the end of its input.
       '--json-values': { replace: { '--json-values': '--json-values --from-beginning --max-messages 1' } },
       'doctor --config': { before: ownConfig, replace: configFile },
-      'schemas register orders-value': { before: schemaInGit('schemas/order.avsc') },
+      'produce orders --schema': { before: schemaInGit('schemas/order.avsc') },
       'value.count > 1': { until: 'coffee' },
     },
   },

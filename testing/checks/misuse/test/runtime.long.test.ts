@@ -80,7 +80,7 @@ await misuse('@streambus/runtime', {
       isProgrammingError declareMetric advancedTimeMs inMemory isFileRange formatAddress isAbsolutePath parentDirectory randomUuid
       assertJsonValue backoffMs formatExactly mayBeRounded parseExactly rawJson countedPartitions nameSome partitionKey tableCrc32c uvarintBytes
       writeUvarint isJsonObject isObject joinBytes lowerBound crc32c:nativeCrc32c silentLogger sortedMapFloor sortedMapOf sortedMapRange emptySortedMap()`,
-    [reasons.brokerPart]: `defineOptions omitNulls warnOnce callSafely callListener inputError onProgrammingError reportIfProgrammingError
+    [reasons.brokerPart]: `defineOptions omitNulls warnOnce upgradeNotice wantsUpgradeNotices callSafely callListener inputError onProgrammingError reportIfProgrammingError
       rethrowProgrammingError createCounter() createHistogram createMeters advancedClock CallTracker ReadOnlyFile openToVerify
       Backoff ByteRate Closers() Listeners() PacedCalls SerialQueue() StepQueue createConnectionPair observeConnection copyMemory
       returnMemory takeMemory withTurnTime createTurns mapInTurns nextTurn runInTurns defer() delay untilAborted createLimiter()
