@@ -1,5 +1,6 @@
-import { type StandardSchema, topic } from '@streambus/client';
+import { connect, type StandardSchema, topic } from '@streambus/client';
 import pg from 'pg';
+import { startBroker } from 'streambus/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createOutbox, type Queryable } from '../src/index.ts';
 
