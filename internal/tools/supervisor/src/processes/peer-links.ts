@@ -16,6 +16,7 @@ interface LinkOptions {
   readonly target: SocketAddress;
   readonly isCut: (from: number, to: number) => boolean;
   readonly network: Network;
+  readonly freePort: () => Promise<number>;
 }
 
 /**
@@ -38,7 +39,9 @@ class PeerLink {
 
   async open(): Promise<void> {
     if (this.#listener !== undefined) return;
-    const { network } = this.#options;
+    const { network, freePort } = this.#options;
+    // Any outgoing connection could take an ephemeral port while the broker is down.
+    if (this.#address.port === 0) this.#address = { ...this.#address, port: await freePort() };
     this.#listener = await network.listen(this.#address, (connection) => {
       const pair = new Pair(connection, this.#options, () => this.#pairs.delete(pair));
       this.#pairs.add(pair);
@@ -161,15 +164,17 @@ export class PeerLinks {
   readonly #links = new Map<number, PeerLink>();
   readonly #cut = new Set<string>();
   readonly #network: Network;
+  readonly #freePort: LinkOptions['freePort'];
 
-  constructor(network: Network) {
+  constructor(network: Network, freePort: () => Promise<number>) {
+    this.#freePort = freePort;
     this.#network = network;
   }
 
   /** Creates the proxy of a broker that listens at `target`. */
   add(to: number, target: SocketAddress): void {
     const isCut = (from: number, other: number): boolean => this.#cut.has(way(from, other));
-    this.#links.set(to, new PeerLink({ to, target, isCut, network: this.#network }));
+    this.#links.set(to, new PeerLink({ to, target, isCut, network: this.#network, freePort: this.#freePort }));
   }
 
   /** The address that other brokers use. Known once the proxy is {@link open}. */

@@ -8,7 +8,7 @@ import {
   type SocketAddress,
   type WithDefaults,
 } from '@streambus/runtime';
-import { nodeRandom } from '@streambus/runtime/node';
+import { freePort, nodeRandom } from '@streambus/runtime/node';
 import {
   type BrokerConfig,
   developerPreset,
@@ -59,7 +59,7 @@ export class ProcessCluster extends BrokerControls implements RunningCluster {
     this.#dependencies = dependencies;
     this.#addresses = new Map(dependencies.addresses);
     this.#first = [...dependencies.addresses.keys()];
-    this.#links = new PeerLinks(dependencies.network);
+    this.#links = new PeerLinks(dependencies.network, freePort);
     for (const [id, { peer }] of dependencies.addresses) this.#links.add(id, peer);
   }
 
