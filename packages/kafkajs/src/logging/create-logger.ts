@@ -1,47 +1,63 @@
 import type { Clock } from '@streambus/runtime';
 import { logLevel } from '../constants/constants.ts';
-import type { Logger, logCreator } from '../types/logger.ts';
+import type { LogEntry, Logger, logCreator } from '../types/logger.ts';
 import { logToConsole } from './log-to-console.ts';
 
-type Label = 'ERROR' | 'WARN' | 'INFO' | 'DEBUG';
+/** The most verbose level that is written. Loggers that follow `setLogLevel` share one. */
+interface Threshold {
+  level: logLevel;
+}
 
-/** KAFKAJS_LOG_LEVEL overrides the level that the application sets. */
-function effectiveLevel(level: logLevel): logLevel {
-  const wanted = (process.env['KAFKAJS_LOG_LEVEL'] ?? '').toUpperCase();
-  return Object.hasOwn(logLevel, wanted) ? logLevel[wanted as keyof typeof logLevel] : level;
+interface Scope {
+  readonly namespace: string;
+  readonly threshold: Threshold;
 }
 
 /** Creates the logger of a `Kafka` object. */
-export function createLogger(
-  clock: Clock,
-  level: logLevel = logLevel.INFO,
-  creator: logCreator = logToConsole,
-): Logger {
-  let current = effectiveLevel(level);
-  const write = creator(current);
-  const part = (namespace: string, own: logLevel | undefined): Logger => {
-    const log =
-      (label: Label) =>
-      (message: string, extra: object = {}): void => {
-        if (logLevel[label] > (own ?? current)) return;
-        const timestamp = new Date(clock.wallTimeMs()).toISOString();
-        write({
-          namespace,
-          level: logLevel[label],
-          label,
-          log: { timestamp, logger: 'kafkajs', message, ...extra },
-        });
-      };
+export function createLogger(clock: Clock, level: logLevel = logLevel.INFO, creator?: logCreator): Logger {
+  const threshold = thresholdFor(level);
+  const output = new LogOutput(clock, threshold, creator === undefined ? logToConsole : creator(threshold.level));
+  return output.loggerFor({ namespace: '', threshold });
+}
+
+/** KAFKAJS_LOG_LEVEL overrides the level that the application sets. */
+function thresholdFor(level: logLevel): Threshold {
+  const forced = Object.entries(logLevel).find(([name]) => name === process.env['KAFKAJS_LOG_LEVEL']?.toUpperCase());
+  return { level: forced?.[1] ?? level };
+}
+
+/** Where all loggers of one `Kafka` object write. */
+class LogOutput {
+  readonly #clock: Clock;
+  readonly #shared: Threshold;
+  readonly #sink: (entry: LogEntry) => void;
+
+  constructor(clock: Clock, shared: Threshold, sink: (entry: LogEntry) => void) {
+    this.#clock = clock;
+    this.#shared = shared;
+    this.#sink = sink;
+  }
+
+  /** Applications pass these functions on without their object. */
+  loggerFor(scope: Scope): Logger {
     return {
-      info: log('INFO'),
-      error: log('ERROR'),
-      warn: log('WARN'),
-      debug: log('DEBUG'),
-      namespace: (name, ownLevel) => part(name, ownLevel === undefined ? undefined : effectiveLevel(ownLevel)),
-      setLogLevel: (newLevel) => {
-        current = newLevel;
+      error: (message, fields) => this.#write(scope, 'ERROR', message, fields),
+      warn: (message, fields) => this.#write(scope, 'WARN', message, fields),
+      info: (message, fields) => this.#write(scope, 'INFO', message, fields),
+      debug: (message, fields) => this.#write(scope, 'DEBUG', message, fields),
+      namespace: (namespace, level) =>
+        this.loggerFor({ namespace, threshold: level === undefined ? this.#shared : thresholdFor(level) }),
+      setLogLevel: (level) => {
+        this.#shared.level = level;
       },
     };
-  };
-  return part('', undefined);
+  }
+
+  #write({ namespace, threshold }: Scope, label: keyof typeof logLevel, message: string, fields?: object): void {
+    const level = logLevel[label];
+    // JavaScript callers pass null for a namespace without a level of its own.
+    if (level > (threshold.level ?? this.#shared.level)) return;
+    const timestamp = new Date(this.#clock.wallTimeMs()).toISOString();
+    this.#sink({ namespace, level, label, log: { timestamp, logger: 'kafkajs', message, ...fields } });
+  }
 }

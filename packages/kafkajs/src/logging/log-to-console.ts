@@ -1,14 +1,14 @@
-import { logLevel } from '../constants/constants.ts';
-import type { logCreator } from '../types/logger.ts';
+import type { LogEntry } from '../types/logger.ts';
 
-/** Writes JSON lines through `console`, because some applications replace its methods. */
-export const logToConsole: logCreator =
-  () =>
-  ({ namespace, level, label, log }) => {
-    const prefix = namespace === '' ? '' : `[${namespace}] `;
-    const line = JSON.stringify({ level: label, ...log, message: `${prefix}${log.message}` });
-    if (level === logLevel.ERROR) console.error(line);
-    else if (level === logLevel.WARN) console.warn(line);
-    else if (level === logLevel.INFO) console.info(line);
-    else console.log(line);
-  };
+const consoleMethods: Readonly<Record<string, 'error' | 'warn' | 'info'>> = {
+  ERROR: 'error',
+  WARN: 'warn',
+  INFO: 'info',
+};
+
+/** Writes a JSON line through `console`, because some applications replace its methods. */
+export function logToConsole(entry: LogEntry): void {
+  const fields = { level: entry.label, ...entry.log };
+  fields.message = entry.namespace === '' ? `${fields.message}` : `[${entry.namespace}] ${fields.message}`;
+  console[consoleMethods[entry.label] ?? 'log'](JSON.stringify(fields));
+}

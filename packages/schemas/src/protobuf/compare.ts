@@ -13,6 +13,7 @@ import {
   scalars,
   Wire,
 } from './model.ts';
+import { findOneofClashes } from './oneof-clashes.ts';
 
 /** Checks whether messages written with one .proto file can be read with another. */
 export class ProtoComparison {
@@ -66,7 +67,7 @@ export class ProtoComparison {
         this.#compareNumbers(field, reader, writer, path);
       }
       this.#compareRemoved(reader, writer, path);
-      this.#compareOneofs(reader, writer, path);
+      this.problems.push(...findOneofClashes(reader, writer, path, this.#roles));
       return this.problems.length === start;
     });
   }
@@ -162,25 +163,6 @@ export class ProtoComparison {
           path,
           `the oneof ${field.oneof} of ${roles.reader} does not have the field`,
         );
-    }
-  }
-
-  /**
-   * The fields of a oneof are mutually exclusive. If they were not in the writer's schema, a record may set several
-   * of them, and the reader would keep only one.
-   */
-  #compareOneofs(reader: Message, writer: Message, path: string): void {
-    for (const [oneof, members] of Map.groupBy(reader.fields, (field) => field.oneof)) {
-      if (oneof === undefined) continue;
-      const before = members.flatMap(({ number }) => writer.layout.byNumber.get(number) ?? []);
-      if (new Set(before.map((field) => field.oneof ?? field)).size < 2) continue;
-      const isMultiple = before.filter((field) => field.oneof === undefined).length > 1;
-      const names = before.flatMap((field) => (field.oneof === oneof ? [] : field.name)).join(', ');
-      this.#report(
-        isMultiple ? 'MULTIPLE_FIELDS_MOVED_TO_ONEOF' : 'FIELD_MOVED_TO_EXISTING_ONEOF',
-        fieldPath(path, oneof),
-        `${names} can be set beside other fields of this oneof in ${this.#roles.writer}`,
-      );
     }
   }
 

@@ -145,6 +145,8 @@ describe('compatibility', () => {
       'oneof y { int32 a = 1; int32 b = 2; }',
       ['FIELD_MOVED_TO_EXISTING_ONEOF'],
     ],
+    ['int32 a = 1; int32 b = 2;', 'oneof x { int32 a = 1; int32 b = 2; }', ['MULTIPLE_FIELDS_MOVED_TO_ONEOF']],
+    ['int32 a = 1;', 'oneof x { int32 a = 1; int32 b = 2; }', []],
     ['oneof x { int32 a = 1; int32 b = 2; }', 'oneof y { int32 a = 1; }', ['ONEOF_FIELD_REMOVED']],
     ['oneof x { int32 a = 1; int32 b = 2; }', 'oneof y { int32 a = 1; int32 b = 2; }', []],
     ['M a = 1;', 'M a = 1 [features.message_encoding = DELIMITED];', ['FIELD_KIND_CHANGED']],
