@@ -211,6 +211,31 @@ importers:
         specifier: workspace:*
         version: link:../../apps/broker
 
+  examples/metadata-cluster:
+    dependencies:
+      '@streambus/codec':
+        specifier: workspace:^
+        version: link:../../packages/codec
+      '@streambus/metadata':
+        specifier: workspace:^
+        version: link:../../packages/metadata
+      '@streambus/raft':
+        specifier: workspace:^
+        version: link:../../packages/raft
+      '@streambus/raft-node':
+        specifier: workspace:^
+        version: link:../../packages/raft-node
+      '@streambus/runtime':
+        specifier: workspace:^
+        version: link:../../packages/runtime
+      '@streambus/transport':
+        specifier: workspace:^
+        version: link:../../packages/transport
+    devDependencies:
+      '@streambus-testing/processes':
+        specifier: workspace:*
+        version: link:../../testing/libraries/processes
+
   examples/raft-metrics:
     dependencies:
       '@streambus/raft-node':

@@ -108,6 +108,7 @@ export const allowances: readonly Allowance[] = [
     why: 'the tests of an application have no ports of this repository',
   },
   { path: 'examples/client/', what: '*', why: 'they are programs as users of the client write them' },
+  { path: 'examples/metadata-cluster/', what: '*', why: 'it is a whole program as users of the packages write it' },
   {
     path: 'examples/replicated-store/src/main.ts',
     what: '*',

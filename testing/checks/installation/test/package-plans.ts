@@ -89,6 +89,23 @@ export const packagePlans: Readonly<Record<string, PagePlan>> = {
     setUp: '',
     steps: { generateAuthToken: { skip: 'needs accounts with hosted services' } },
   },
+  'packages/codec/README.md': {
+    setUp: '',
+    steps: {
+      startRaftNode: {
+        within: `
+          import { createMetadataLogStateMachine, createMetadataProposer } from '@streambus/codec';
+          import { createMetadataStateMachine, createMetadataStore } from '@streambus/metadata';
+          import { startRaftNode } from '@streambus/raft-node';
+          import { nodeClock, nodeRandom } from '@streambus/runtime/node';
+          const [nodeId, peers, directory] = [1, { 1: '127.0.0.1:7201' }, 'metadata'];
+          EXCERPT
+          await store.read({ barrier: true });
+          store.close();
+          await node.stop();`,
+      },
+    },
+  },
   'packages/kafkajs/README.md': {
     steps: {
       failedMessages: {
