@@ -54,6 +54,17 @@ jobs:
           TEST_SEED: ${{ inputs.seed || format('{0}00000', github.run_number) }}
           REQUIRE_ALL_TESTS: ${{ inputs.require-all-tests }}
 
+  mutants:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - run: .ci/mutants
+
   node:
     name: Node ${{ matrix.node }}
     runs-on: ubuntu-24.04
