@@ -1,8 +1,9 @@
 import { assert } from '@streambus/runtime';
 import type { Ready, Role, SoftState } from './api/ready.ts';
 import type { Release } from './log/apply-feed.ts';
+import type { WriteReceipt } from './messages/kinds.ts';
 import type { NodeState } from './node/node-state.ts';
-import { confirmApplied, confirmWrite, type WriteReceipt } from './rules/confirmations.ts';
+import { confirmApplied, confirmWrite } from './rules/confirmations.ts';
 import { receive } from './rules/inputs.ts';
 import type { Entry } from './types/entry.ts';
 import type { HardState } from './types/hard-state.ts';
@@ -136,8 +137,8 @@ export class Batches {
 
 /** Writes finish in order, so a receipt also covers the entries of earlier batches whose receipts were ignored. */
 function receiptFor({ log, term }: NodeState, snapshot: Snapshot | undefined): WriteReceipt | undefined {
-  if (log.durable < log.lastIndex) return { term, index: log.lastIndex, logTerm: log.lastTerm, snapshot };
-  return snapshot === undefined ? undefined : { term, index: zeroIndex, logTerm: zeroTerm, snapshot };
+  if (log.durable < log.lastIndex) return { term, lastIndex: log.lastIndex, lastTerm: log.lastTerm, snapshot };
+  return snapshot === undefined ? undefined : { term, lastIndex: zeroIndex, lastTerm: zeroTerm, snapshot };
 }
 
 function writeOrder(
@@ -147,10 +148,11 @@ function writeOrder(
   { held, receipt }: Completion,
 ): Message {
   const responses = [...held];
-  if (receipt !== undefined) {
-    responses.push(createMessage({ type: MessageType.storageAppendResponse, to: self, ...receipt }, localAppendThread));
-  }
   const snapshot = receipt?.snapshot;
+  if (receipt !== undefined) {
+    const fields = { term: receipt.term, index: receipt.lastIndex, logTerm: receipt.lastTerm, snapshot };
+    responses.push(createMessage({ type: MessageType.storageAppendResponse, to: self, ...fields }, localAppendThread));
+  }
   return createMessage(
     { type: MessageType.storageAppend, to: localAppendThread, entries, snapshot, responses, ...hardState },
     self,

@@ -6,6 +6,7 @@ import type { Status } from './api/status.ts';
 import { Batches } from './batches.ts';
 import { encodeConfChange } from './membership/conf-change-codec.ts';
 import { toConfState } from './membership/membership.ts';
+import { unplacedEntry } from './messages/wire.ts';
 import { NodeState } from './node/node-state.ts';
 import { toSettings } from './node/settings.ts';
 import { statusOf } from './node/status.ts';
@@ -19,15 +20,7 @@ import { type ConfChange, type ConfChangeV2, toConfChangeV2 } from './types/conf
 import { type ConfState, namesMember } from './types/conf-state.ts';
 import { type Entry, EntryType } from './types/entry.ts';
 import { RaftError } from './types/errors.ts';
-import {
-  isLocalThread,
-  type LogIndex,
-  type NodeId,
-  noNode,
-  type Term,
-  zeroIndex,
-  zeroTerm,
-} from './types/identifiers.ts';
+import { isLocalThread, type LogIndex, type NodeId, noNode, type Term } from './types/identifiers.ts';
 import {
   createMessage,
   isLocalMessage,
@@ -214,9 +207,4 @@ function reportMisrouted({ id, logger }: NodeState, { from, to, type }: Message)
     `Raft node ${id} ignores messages for other nodes, and has received one. Check the addresses of its peers`,
     'SB_RAFT_WRONG_RECIPIENT',
   );
-}
-
-/** An entry that no leader has given a position yet. */
-function unplacedEntry(type: EntryType, data: Uint8Array): Entry {
-  return { term: zeroTerm, index: zeroIndex, type, data };
 }

@@ -164,11 +164,13 @@ export class AwaitingSnapshot implements Transitions {
   /** However the member got there, it needs no snapshot once the leader's log continues its own. */
   onAcknowledged(index: LogIndex, match: LogIndex, firstIndex: LogIndex): Flow | undefined {
     if (index <= match) return undefined;
-    return index + 1 >= firstIndex ? new Streaming(index, this.#limits) : this.#at(maxIndex(this.anchor, index));
+    if (index + 1 >= firstIndex) return new Streaming(index, this.#limits);
+    return new AwaitingSnapshot(this.snapshotIndex, this.#limits, maxIndex(this.anchor, index));
   }
 
-  onRejected(index: LogIndex, match: LogIndex, bound: LogIndex): Flow | undefined {
-    return index === this.anchor ? this.#at(guessBelow(index, match, bound)) : undefined;
+  /** No append was sent since the snapshot, so the rejection is of an earlier one. */
+  onRejected(): undefined {
+    return undefined;
   }
 
   onHeartbeatResponse(): void {
@@ -183,13 +185,9 @@ export class AwaitingSnapshot implements Transitions {
   onTransferEnded(result: SnapshotStatus, match: LogIndex, now: number): Flow {
     return new Probing(result === 'finished' ? maxIndex(match, this.snapshotIndex) : match, this.#limits, now);
   }
-
-  #at(anchor: LogIndex): Flow {
-    return new AwaitingSnapshot(this.snapshotIndex, this.#limits, anchor);
-  }
 }
 
 /** The highest index at which the logs can still match, after a mismatch at `rejected`. They do match at `match`. */
-function guessBelow(rejected: LogIndex, match: LogIndex, bound: LogIndex): LogIndex {
+export function guessBelow(rejected: LogIndex, match: LogIndex, bound: LogIndex): LogIndex {
   return maxIndex(match, minIndex(asIndex(rejected - 1), bound));
 }

@@ -1,14 +1,14 @@
 import { assert } from '@streambus/runtime';
 import { isQuorum, type Voters } from '../membership/quorums.ts';
+import type { ReadRequest } from '../messages/kinds.ts';
 import { emptyBytes } from '../types/entry.ts';
 import type { LogIndex, NodeId } from '../types/identifiers.ts';
-import type { Message } from '../types/message.ts';
 
 /** One exchange of heartbeats, which proves that the node still led when the round was opened. */
 export interface ReadRound {
   readonly number: number;
   /** The read that waits for it. A round that only renews the lease has none. */
-  readonly request: Message | undefined;
+  readonly request: ReadRequest | undefined;
   /** The commit index when the round was opened. */
   readonly index: LogIndex;
   /** The leader's clock when the round was opened. */

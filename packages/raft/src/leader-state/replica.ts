@@ -3,7 +3,15 @@ import type { SnapshotStatus } from '../api/raft.ts';
 import type { ProgressStatus } from '../api/status.ts';
 import type { Entry } from '../types/entry.ts';
 import { asIndex, type LogIndex, minIndex, type NodeId, zeroIndex } from '../types/identifiers.ts';
-import { type Allowance, AwaitingSnapshot, type Flow, type FlowLimits, Probing, Streaming } from './flows.ts';
+import {
+  type Allowance,
+  AwaitingSnapshot,
+  type Flow,
+  type FlowLimits,
+  guessBelow,
+  Probing,
+  Streaming,
+} from './flows.ts';
 import { SendWindow } from './send-window.ts';
 
 /**
@@ -31,6 +39,20 @@ export class Replica {
   readonly #limits: FlowLimits;
   #flow: Flow;
   #match: LogIndex = zeroIndex;
+  /**
+   * An acknowledgement up to this index may be a late one, from a removed node that had the same id:
+   *
+   * ```text
+   * index        4   5          6   7
+   * leader       x   remove 3   y   add 3      the log ended at 6 when the removal was applied
+   * old node 3   x   remove 3   y              its acknowledgement of 6 is delayed
+   * new node 3                                 empty
+   * ```
+   *
+   * Such an acknowledgement steers the flow, because the new node catches up through the same indexes. But it counts
+   * for no quorum and no heartbeat, and a rejection overrules it. Only the new node can acknowledge entry 7.
+   */
+  #ambiguousUpTo: LogIndex = zeroIndex;
   #announcedCommit: LogIndex = zeroIndex;
 
   private constructor(id: NodeId, flow: Flow, limits: FlowLimits) {
@@ -52,16 +74,23 @@ export class Replica {
     return replica;
   }
 
-  /** A member that was just added. It counts as active, so that a quorum check cannot fail before it could respond. */
-  static joining(id: NodeId, lastIndex: LogIndex, limits: FlowLimits): Replica {
-    const replica = new Replica(id, new Probing(asIndex(Math.max(lastIndex - 1, 0)), limits), limits);
+  /**
+   * A member that was just added. It counts as active, so that a quorum check cannot fail before it could respond.
+   *
+   * @param removedAt - the last index when this leader removed a node with the same id
+   */
+  static joining(id: NodeId, lastIndex: LogIndex, limits: FlowLimits, removedAt: LogIndex = zeroIndex): Replica {
+    const guess = asIndex(Math.max(lastIndex - 1, 0));
+    const replica = new Replica(id, new Probing(guess, limits), limits);
+    // Without validation, the log may not have grown since the removal. The member must be able to count even then.
+    replica.#ambiguousUpTo = minIndex(removedAt, guess);
     replica.recentActive = true;
     return replica;
   }
 
-  /** The last index up to which the member has stored the leader's log. */
+  /** The last index up to which the member is known to have stored the leader's log. */
   get match(): LogIndex {
-    return this.#match;
+    return this.#match > this.#ambiguousUpTo ? this.#match : zeroIndex;
   }
 
   /** The first index of the next append. */
@@ -109,6 +138,7 @@ export class Replica {
 
   /** The member lacks the position at `index`, and its log cannot match above `bound`. */
   rejected(index: LogIndex, bound: LogIndex): Outcome {
+    if (index <= this.#match && this.#match <= this.#ambiguousUpTo) this.#match = guessBelow(index, zeroIndex, bound);
     const flow = this.#flow.onRejected(index, this.#match, bound);
     if (flow === undefined) return 'nothingNew';
     this.#fallBackTo(flow);
@@ -140,7 +170,7 @@ export class Replica {
     const window = flow.state === 'replicate' ? flow.window : new SendWindow(this.#limits);
     return {
       state: flow.state,
-      match: this.#match,
+      match: this.match,
       next: this.next,
       learner,
       recentActive: this.recentActive,

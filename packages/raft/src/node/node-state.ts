@@ -5,10 +5,11 @@ import { ApplyFeed } from '../log/apply-feed.ts';
 import { LogWindow } from '../log/log-window.ts';
 import type { Position } from '../log/position.ts';
 import { allMembers, type Membership, toConfState } from '../membership/membership.ts';
+import type { Outgoing } from '../messages/kinds.ts';
+import { toWire } from '../messages/wire.ts';
 import { maxIndex, type NodeId, noNode, type Term, zeroTerm } from '../types/identifiers.ts';
-import { createMessage, type MessageFields } from '../types/message.ts';
 import { Effects } from './effects.ts';
-import type { ElectionTimer, Follower, RoleState } from './roles.ts';
+import type { ElectionTimer, Follower, Leader, RoleState } from './roles.ts';
 import { type Settings, warnOfThreadId } from './settings.ts';
 import { appliedAtStart, membershipAtStart } from './start.ts';
 
@@ -35,6 +36,8 @@ export class NodeState {
   votePromiseTicks = 0;
   /** The last term whose leader was found to lack a committed entry. */
   markedTerm: Term = zeroTerm;
+  /** The last term for which a second leader was logged. */
+  twoLeadersTerm: Term = zeroTerm;
   readonly #random: Random;
   #term: Term;
   #vote: NodeId;
@@ -120,6 +123,11 @@ export class NodeState {
     this.logger.debug({ term: this.#term, from, to: role.kind, leader: this.leader }, 'raft role changed');
   }
 
+  /** The precondition of a leader's rules. A rule that steps down leaves its callers with an outdated `leader`. */
+  assertLeads(leader: Leader): void {
+    assert(this.#role === leader, 'a rule of the leader runs after its leadership has ended');
+  }
+
   /** Starts over as a follower in the current term. */
   follow(leader: NodeId): Follower {
     const follower: Follower = { kind: 'follower', timer: this.drawTimer(), leader };
@@ -153,9 +161,9 @@ export class NodeState {
     return this.#lastReadRound;
   }
 
-  /** Queues a message from this node, in the current term unless `fields` has another. */
-  send(fields: MessageFields): void {
-    this.effects.send(createMessage({ term: this.#term, ...fields }, this.id));
+  /** Queues a message from this node. */
+  send(to: NodeId, message: Outgoing, term: Term = this.#term): void {
+    this.effects.send(toWire(message, this.id, to, term));
   }
 }
 

@@ -1,8 +1,8 @@
 import type { Lease } from '../leader-state/lease.ts';
 import type { ReadRounds } from '../leader-state/read-rounds.ts';
 import type { ReplicaSet } from '../leader-state/replica-set.ts';
+import type { ReadRequest } from '../messages/kinds.ts';
 import type { LogIndex, NodeId } from '../types/identifiers.ts';
-import type { Message } from '../types/message.ts';
 
 /**
  * The role of a node, with the state that exists only in that role (figure 3.3, and section 9.6).
@@ -36,13 +36,15 @@ export interface Campaigner {
 
 export interface Leader {
   readonly kind: 'leader';
-  /** Ticks since the node took office. The lease and the probes are timed by it. */
+  /** Ticks since the node became the leader. The lease and the probes are timed by it. */
   clock: number;
   /** When the next periodic heartbeat is due. */
   heartbeatAt: number;
   /** When the next quorum check is due. */
   checkAt: number;
   replicas: ReplicaSet;
+  /** For each peer that was removed in this term: the last index then, which bounds all that it can have acknowledged. */
+  readonly removedAt: Map<NodeId, LogIndex>;
   /** The voter to which the leadership is being handed (section 3.10). */
   transferTarget: NodeId | undefined;
   /** When that transfer counts as failed. */
@@ -54,7 +56,7 @@ export interface Leader {
   readonly lease: Lease;
   readonly readRounds: ReadRounds;
   /** Read requests that wait for the first commit of this term. */
-  readonly deferredReads: Message[];
+  readonly deferredReads: ReadRequest[];
 }
 
 /** Counts the ticks without a sign of a leader. */

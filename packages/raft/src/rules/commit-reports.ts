@@ -1,6 +1,7 @@
+import type { Position } from '../log/position.ts';
+import type { VoteRequest, VoteResponse } from '../messages/kinds.ts';
 import type { NodeState } from '../node/node-state.ts';
 import { asIndex, termBefore } from '../types/identifiers.ts';
-import { type Message, MessageType } from '../types/message.ts';
 
 /*
  * A membership change takes effect on a node only once it knows that the change is committed. If only leaders could
@@ -14,30 +15,28 @@ import { type Message, MessageType } from '../types/message.ts';
  * them, a rejection is an objection only if it also has the voter's last position.
  */
 
-/** The commit index, and its entry's term. The wire format has no field for that term, and votes need no hint. */
-type CommitReport = Pick<Message, 'commit' | 'rejectHint'>;
-
-export function commitReport({ log }: NodeState): CommitReport | undefined {
+export function commitReport({ log }: NodeState): Position | undefined {
   const term = log.termAt(log.commit);
-  return term === undefined ? undefined : { commit: log.commit, rejectHint: asIndex(term) };
+  return term === undefined ? undefined : { index: log.commit, term };
 }
 
 /** The report in a rejection, if it is news to the candidate, and its log may have that position. */
-export function commitReportFor(node: NodeState, request: Message): CommitReport | undefined {
+export function commitReportFor(node: NodeState, { committed, last }: VoteRequest): Position | undefined {
   const { commit } = node.log;
-  return commit > request.commit && commit <= request.index ? commitReport(node) : undefined;
+  return commit > (committed?.index ?? 0) && commit <= last.index ? commitReport(node) : undefined;
 }
 
 /** Commits the reported position if this log has it, and a membership change waits for that. */
-export function learnCommit(node: NodeState, { type, term, commit, rejectHint }: Message): void {
+export function learnCommit(node: NodeState, { kind, term, committed }: VoteRequest | VoteResponse): void {
   const { log, settings } = node;
-  const reportedTerm: number = rejectHint;
-  if (node.role.kind === 'leader' || commit <= log.commit || log.termAt(commit) !== reportedTerm) return;
+  if (node.role.kind === 'leader' || committed === undefined) return;
+  const commit = committed.index;
+  if (commit <= log.commit || !log.contains(commit, committed.term)) return;
   if (log.changesIn(asIndex(log.commit + 1), commit, settings.maxCommittedBytesPerReady).length === 0) return;
 
   // A follower acknowledges its committed entries to a leader without comparing them. Only the leaders from the
   // sender's term on are certain to have these, so the node must follow no earlier one.
-  const senderTerm = type === MessageType.preVote ? termBefore(term) : term;
+  const senderTerm = kind === 'preVote' ? termBefore(term) : term;
   if (senderTerm > node.term) node.enterTerm(senderTerm);
   log.raiseCommit(commit);
   // A campaign must not count its votes by a membership that is gone.

@@ -23,6 +23,7 @@ import type { Leader } from '../node/roles.ts';
  * @returns whether the commit index rose
  */
 export function advanceCommit(node: NodeState, leader: Leader): boolean {
+  node.assertLeads(leader);
   const { log } = node;
   const index = quorumIndex(node.membership, leader.replicas.matchOf);
   if (index <= log.commit || log.termAt(index) !== node.term) return false;

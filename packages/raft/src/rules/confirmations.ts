@@ -1,14 +1,11 @@
 import type { Release } from '../log/apply-feed.ts';
+import type { WriteReceipt } from '../messages/kinds.ts';
 import type { NodeState } from '../node/node-state.ts';
 import { payloadBytes } from '../types/entry.ts';
-import type { Message } from '../types/message.ts';
 import type { Snapshot } from '../types/snapshot.ts';
 import { leaveJointIfDue } from './proposals.ts';
 
 /* What happens when the caller reports that it has stored or applied something. */
-
-/** Describes a write: the term in which it was requested, the log's last position then, and its snapshot. */
-export type WriteReceipt = Pick<Message, 'term' | 'index' | 'logTerm' | 'snapshot'>;
 
 /**
  * Records a finished write. Its entries count only if the term has not changed since it was requested, because a
@@ -27,7 +24,7 @@ export type WriteReceipt = Pick<Message, 'term' | 'index' | 'logTerm' | 'snapsho
  */
 export function confirmWrite(node: NodeState, receipt: WriteReceipt): void {
   const isOvertaken = receipt.term !== 0 && receipt.term < node.term;
-  if (!isOvertaken) node.log.confirmEntries(receipt.index, receipt.logTerm);
+  if (!isOvertaken) node.log.confirmEntries(receipt.lastIndex, receipt.lastTerm);
   // A snapshot holds only committed state, which no later term replaces.
   if (receipt.snapshot !== undefined) confirmSnapshot(node, receipt.snapshot);
 }

@@ -1,68 +1,74 @@
+import { assert } from '@streambus/runtime';
 import { toMembership } from '../membership/membership.ts';
+import type { Append, LeaderMessage } from '../messages/kinds.ts';
 import type { NodeState } from '../node/node-state.ts';
 import type { Follower } from '../node/roles.ts';
 import { namesMember } from '../types/conf-state.ts';
-import { asIndex, minIndex, noNode } from '../types/identifiers.ts';
-import { type Message, MessageType } from '../types/message.ts';
+import { asIndex, minIndex, type NodeId, noNode } from '../types/identifiers.ts';
 import type { Snapshot } from '../types/snapshot.ts';
 import { contradictsCommitted, refuseLeader } from './lost-entries.ts';
-import { acknowledgement } from './messages.ts';
 
 /* The follower's side of replication. */
 
 /** Handles an append, a heartbeat or a snapshot of the current term. Only that term's leader sends them. */
-export function handleLeaderMessage(node: NodeState, message: Message): void {
+export function handleLeaderMessage(node: NodeState, message: LeaderMessage): void {
+  assert(message.term === node.term, 'a node follows the leader of another term');
   const { role } = node;
-  if (node.leader !== noNode && node.leader !== message.from) {
-    const fields = { term: node.term, leader: node.leader, other: message.from };
-    node.logger.error(
-      fields,
-      'raft found two leaders in one term: a voter has lost its vote, or two clusters are connected',
-    );
-  }
+  const { from } = message;
+  if (node.leader !== noNode && node.leader !== from) reportSecondLeader(node, from);
   if (role.kind === 'leader' || node.markedTerm === node.term) return;
   // A campaigner learns here that another node has won.
-  const follower = role.kind === 'follower' ? role : node.follow(message.from);
-  follower.leader = message.from;
+  const follower = role.kind === 'follower' ? role : node.follow(from);
+  follower.leader = from;
   follower.timer.elapsed = 0;
   node.renewVotePromise();
 
-  if (message.type === MessageType.append) {
+  if (message.kind === 'append') {
     takeEntries(node, follower, message);
-  } else if (message.type === MessageType.heartbeat) {
+  } else if (message.kind === 'heartbeat') {
     node.log.raiseCommit(message.commit);
-    node.send({ type: MessageType.heartbeatResponse, to: message.from, context: message.context });
+    node.send(from, { kind: 'heartbeatResponse', readRound: message.readRound });
   } else {
     if (message.snapshot !== undefined) takeSnapshot(node, message.snapshot);
-    node.effects.send(acknowledgement(node, message.from, node.log.commit));
+    node.send(from, { kind: 'appendAccepted', matchIndex: node.log.commit });
   }
 }
 
+/** Election Safety is violated. A peer causes this, so it is not an assertion. */
+function reportSecondLeader(node: NodeState, other: NodeId): void {
+  if (node.twoLeadersTerm === node.term) return;
+  node.twoLeadersTerm = node.term;
+  node.logger.error(
+    { term: node.term, leader: node.leader, other },
+    'raft found two leaders in one term: a voter has lost its vote, or two clusters are connected',
+  );
+}
+
 /** AppendEntries (section 3.5). */
-function takeEntries(node: NodeState, follower: Follower, append: Message): void {
+function takeEntries(node: NodeState, follower: Follower, append: Append): void {
   const { log } = node;
-  const { from, index, logTerm, entries } = append;
+  const { from, previousIndex, previousTerm, entries, leaderCommit } = append;
   if (contradictsCommitted(log, append)) {
     refuseLeader(node, follower);
-  } else if (index < log.commit) {
+  } else if (previousIndex < log.commit) {
     // The position may be compacted here. Committed entries match every leader's, so it can continue after them.
-    node.effects.send(acknowledgement(node, from, log.commit));
-  } else if (log.contains(index, logTerm)) {
+    node.send(from, { kind: 'appendAccepted', matchIndex: log.commit });
+  } else if (log.contains(previousIndex, previousTerm)) {
     log.merge(entries);
     // Entries after this append may be left over from another leader, so they are neither committed nor acknowledged.
-    const matched = asIndex(index + entries.length);
-    log.raiseCommit(minIndex(append.commit, matched));
-    node.effects.send(acknowledgement(node, from, matched));
+    const matched = asIndex(previousIndex + entries.length);
+    log.raiseCommit(minIndex(leaderCommit, matched));
+    node.send(from, { kind: 'appendAccepted', matchIndex: matched });
   } else {
-    const hint = log.matchBound(minIndex(index, log.lastIndex), logTerm);
-    node.logger.debug({ index, logTerm, hint: hint.index }, 'raft refused an append');
-    const rejection = { reject: true, index, rejectHint: hint.index, logTerm: hint.term };
-    node.send({ type: MessageType.appendResponse, to: from, ...rejection });
+    const hint = log.matchBound(minIndex(previousIndex, log.lastIndex), previousTerm);
+    node.logger.debug({ index: previousIndex, logTerm: previousTerm, hint: hint.index }, 'raft refused an append');
+    node.send(from, { kind: 'appendRejected', rejectedIndex: previousIndex, hint });
   }
 }
 
 /** InstallSnapshot (section 5.1). */
 function takeSnapshot(node: NodeState, snapshot: Snapshot): void {
+  assert(node.role.kind === 'follower', 'only a follower restores a snapshot');
   const { id, log, logger } = node;
   const { index, term, confState } = snapshot.metadata;
   if (index <= log.commit) return;

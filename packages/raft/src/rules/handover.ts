@@ -3,12 +3,11 @@ import { isVoter } from '../membership/membership.ts';
 import type { NodeState } from '../node/node-state.ts';
 import type { Leader } from '../node/roles.ts';
 import type { NodeId } from '../types/identifiers.ts';
-import { MessageType } from '../types/message.ts';
 import { leaveJointIfDue } from './proposals.ts';
 import { update } from './sending.ts';
 
 /*
- * Leaving office on purpose. In a transfer (section 3.10) the leader stops taking proposals, brings the target's log
+ * Ending a leadership on purpose. In a transfer (section 3.10) the leader stops taking proposals, brings the target's log
  * up to date, and tells it to campaign at once. A leader that resigns cannot wait, so it skips the second step.
  */
 
@@ -40,6 +39,7 @@ export function handOverIfCaughtUp(node: NodeState, leader: Leader, replica: Rep
 
 /** Steps down, and names the active voter with the most complete log as successor. */
 export function resign(node: NodeState, leader: Leader, cause: 'requested' | 'removed'): void {
+  node.assertLeads(leader);
   let successor: Replica | undefined;
   for (const peer of leader.replicas.peers) {
     if (!peer.recentActive || !node.membership.voters.includes(peer.id)) continue;
@@ -53,6 +53,7 @@ export function resign(node: NodeState, leader: Leader, cause: 'requested' | 're
 }
 
 function tellToCampaign(node: NodeState, leader: Leader, to: NodeId): void {
+  node.assertLeads(leader);
   leader.lease.forfeit();
-  node.send({ type: MessageType.timeoutNow, to });
+  node.send(to, { kind: 'timeoutNow' });
 }

@@ -1,7 +1,8 @@
+import { assert } from '@streambus/runtime';
 import { isLater } from '../log/position.ts';
+import type { Objection, VoteRequest, VoteResponse } from '../messages/kinds.ts';
 import type { NodeState } from '../node/node-state.ts';
 import { zeroTerm } from '../types/identifiers.ts';
-import type { Message } from '../types/message.ts';
 
 /*
  * The option `guardCommitted`. Raft assumes that a stored entry is never lost. If a disk loses one, the election
@@ -16,15 +17,12 @@ import type { Message } from '../types/message.ts';
  * withdraws.
  */
 
-/** The fields that a rejection gains: the voter's last position and its commit index. */
-export type Objection = Pick<Message, 'index' | 'logTerm' | 'commit'>;
-
 /** The objection to a candidate that lacks an entry which this node knows to be committed. */
-export function objectionTo({ settings, log }: NodeState, request: Message): Objection | undefined {
+export function objectionTo({ settings, log }: NodeState, { last }: VoteRequest): Objection | undefined {
   const { commit } = log;
   if (!settings.guardCommitted || commit === 0) return undefined;
-  const lacksCommitted = request.index < commit || request.logTerm < (log.termAt(commit) ?? zeroTerm);
-  return lacksCommitted ? { index: log.lastIndex, logTerm: log.lastTerm, commit } : undefined;
+  const lacksCommitted = last.index < commit || last.term < (log.termAt(commit) ?? zeroTerm);
+  return lacksCommitted ? { last: log.lastPosition, commit } : undefined;
 }
 
 /**
@@ -33,10 +31,12 @@ export function objectionTo({ settings, log }: NodeState, request: Message): Obj
  *
  * @returns whether the node withdrew
  */
-export function heedObjection(node: NodeState, { reject, from, index, logTerm, commit }: Message): boolean {
+export function heedObjection(node: NodeState, { from, objection }: VoteResponse): boolean {
+  assert('ballot' in node.role, 'only a node that campaigns can withdraw');
   const { settings, log } = node;
-  if (!settings.guardCommitted || !reject || commit === 0) return false;
-  if (!isLater({ index, term: logTerm }, log.lastPosition)) return false;
+  if (!settings.guardCommitted || objection === undefined) return false;
+  const { last, commit } = objection;
+  if (!isLater(last, log.lastPosition)) return false;
   node.logger.info({ from, commit, lastIndex: log.lastIndex }, 'raft candidate withdraws: it lacks a committed entry');
   node.stepDown();
   return true;

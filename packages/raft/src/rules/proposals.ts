@@ -12,7 +12,6 @@ import {
 import { type Entry, EntryType, emptyBytes, payloadBytes } from '../types/entry.ts';
 import { RaftError, type RaftErrorCode } from '../types/errors.ts';
 import { asIndex, isLocalThread, type LogIndex } from '../types/identifiers.ts';
-import { acknowledgement } from './messages.ts';
 import { broadcast } from './sending.ts';
 
 /* How entries get into the leader's log. A proposal is accepted or dropped as a whole. */
@@ -77,6 +76,7 @@ function requireAcceptingProposals(node: NodeState, leader: Leader): void {
 }
 
 function appendAndReplicate(node: NodeState, leader: Leader, entries: readonly Entry[]): void {
+  node.assertLeads(leader);
   const bytes = payloadBytes(entries);
   const waiting = leader.uncommittedBytes;
   const limit = node.settings.maxUncommittedBytes;
@@ -89,7 +89,7 @@ function appendAndReplicate(node: NodeState, leader: Leader, entries: readonly E
   node.log.append(entries);
   // The leader writes in parallel with its followers, and counts itself like one of them: when its write is done
   // (section 10.2.1).
-  node.effects.send(acknowledgement(node, node.id, node.log.lastIndex));
+  node.send(node.id, { kind: 'appendAccepted', matchIndex: node.log.lastIndex });
   broadcast(node, leader);
 }
 

@@ -1,9 +1,9 @@
+import { assert } from '@streambus/runtime';
 import { isJoint } from '../membership/membership.ts';
+import type { HeartbeatResponse, ReadRequest } from '../messages/kinds.ts';
 import type { NodeState } from '../node/node-state.ts';
 import type { Leader } from '../node/roles.ts';
-import { emptyBytes } from '../types/entry.ts';
 import { type LogIndex, noNode } from '../types/identifiers.ts';
-import { type Message, MessageType } from '../types/message.ts';
 import { sendHeartbeats } from './sending.ts';
 
 /*
@@ -15,8 +15,9 @@ import { sendHeartbeats } from './sending.ts';
  * 2. No later leader exists. A round of heartbeats proves that, and so does a valid lease.
  */
 
-export function serveRead(node: NodeState, leader: Leader, request: Message): void {
-  if (contextOf(request).length === 0) return;
+export function serveRead(node: NodeState, leader: Leader, request: ReadRequest): void {
+  node.assertLeads(leader);
+  if (request.context.length === 0) return;
   const { log, membership } = node;
   if (log.termAt(log.commit) !== node.term) {
     if (leader.deferredReads.length < node.settings.maxPendingReads) leader.deferredReads.push(request);
@@ -39,7 +40,7 @@ export function serveDeferredReads(node: NodeState, leader: Leader): void {
  *
  * @returns false if `maxPendingReads` rounds are open
  */
-export function openRound(node: NodeState, leader: Leader, request: Message | undefined): boolean {
+export function openRound(node: NodeState, leader: Leader, request: ReadRequest | undefined): boolean {
   if (leader.readRounds.size >= node.settings.maxPendingReads) return false;
   leader.readRounds.open({
     number: node.takeReadRoundNumber(),
@@ -52,24 +53,20 @@ export function openRound(node: NodeState, leader: Leader, request: Message | un
 }
 
 /** Counts a heartbeat response, and answers the reads that it confirms. */
-export function countReadAcknowledgement(node: NodeState, leader: Leader, { from, context }: Message): void {
-  for (const round of leader.readRounds.acknowledge(from, context, node.membership)) {
+export function countReadAcknowledgement(
+  node: NodeState,
+  leader: Leader,
+  { from, readRound }: HeartbeatResponse,
+): void {
+  node.assertLeads(leader);
+  for (const round of leader.readRounds.acknowledge(from, readRound, node.membership)) {
     leader.lease.renew(round.openedAt);
     if (round.request !== undefined) answer(node, round.request, round.index);
   }
 }
 
-/** Tells this node's caller that the read of a request, or of its response, may run at `index`. */
-export function reportRead(node: NodeState, message: Message, index: LogIndex): void {
-  node.effects.reportRead({ index, context: contextOf(message) });
-}
-
-function answer(node: NodeState, request: Message, index: LogIndex): void {
-  const { from, entries } = request;
-  if (from === noNode || from === node.id) reportRead(node, request, index);
-  else node.send({ type: MessageType.readIndexResponse, to: from, index, entries });
-}
-
-function contextOf({ entries }: Message): Uint8Array {
-  return entries[0]?.data ?? emptyBytes;
+function answer(node: NodeState, { reader, context }: ReadRequest, index: LogIndex): void {
+  assert(index <= node.log.commit, 'a read waits for an entry that is not committed');
+  if (reader === noNode || reader === node.id) node.effects.reportRead({ index, context });
+  else node.send(reader, { kind: 'readIndexResponse', readIndex: index, context });
 }

@@ -11,6 +11,7 @@ import {
 import type { NodeState } from '../node/node-state.ts';
 import type { Leader } from '../node/roles.ts';
 import type { ConfChangeV2 } from '../types/conf-change.ts';
+import { namesMember } from '../types/conf-state.ts';
 import { RaftError } from '../types/errors.ts';
 import { advanceCommit } from './commitment.ts';
 import { resign } from './handover.ts';
@@ -43,8 +44,12 @@ function takeStep(before: Membership, step: MembershipStep): Membership {
 
 function adjustLeadership(node: NodeState, leader: Leader, step: MembershipStep): void {
   const { membership, settings } = node;
+  const { lastIndex } = node.log;
+  for (const { id } of leader.replicas.peers) if (!namesMember(membership, id)) leader.removedAt.set(id, lastIndex);
   leader.replicas = leader.replicas.forMembership(membership, (id, known) =>
-    known === undefined || wasRemoved(id, step, membership) ? Replica.joining(id, node.log.lastIndex, settings) : known,
+    known === undefined || wasRemoved(id, step, membership)
+      ? Replica.joining(id, lastIndex, settings, leader.removedAt.get(id))
+      : known,
   );
   leader.lease.expire();
 

@@ -1,8 +1,9 @@
+import { assert } from '@streambus/runtime';
 import type { Outcome, Replica } from '../leader-state/replica.ts';
+import type { AppendRejected, FollowerResponse } from '../messages/kinds.ts';
 import type { NodeState } from '../node/node-state.ts';
 import type { Leader } from '../node/roles.ts';
 import type { LogIndex } from '../types/identifiers.ts';
-import { type Message, MessageType } from '../types/message.ts';
 import { advanceCommit } from './commitment.ts';
 import { handOverIfCaughtUp } from './handover.ts';
 import { reportFollowerAhead } from './lost-entries.ts';
@@ -27,21 +28,21 @@ const followUps: Readonly<Record<Finding, readonly FollowUp[]>> = {
   committedByLeader: [serveDeferredReads, broadcast],
 };
 
-/** Handles an `appendResponse` or a `heartbeatResponse`. */
-export function handleResponse(node: NodeState, leader: Leader, response: Message): void {
+export function handleResponse(node: NodeState, leader: Leader, response: FollowerResponse): void {
+  assert(response.term === node.term || response.term === 0, 'a leader counts a response of another term');
   const sender = leader.replicas.find(response.from);
   if (sender === undefined) return;
   sender.recentActive = true;
   for (const followUp of followUps[learnFrom(node, leader, sender, response)]) followUp(node, leader, sender);
-  if (response.type === MessageType.heartbeatResponse) countReadAcknowledgement(node, leader, response);
+  if (response.kind === 'heartbeatResponse') countReadAcknowledgement(node, leader, response);
 }
 
 /** Updates what the leader knows, and sends nothing. */
-function learnFrom(node: NodeState, leader: Leader, sender: Replica, response: Message): Finding {
+function learnFrom(node: NodeState, leader: Leader, sender: Replica, response: FollowerResponse): Finding {
   const { lastIndex } = node.log;
-  if (response.type === MessageType.heartbeatResponse) return sender.answeredHeartbeat(leader.clock, lastIndex);
-  if (response.reject) return learnFromRejection(node, sender, response);
-  if (response.index <= lastIndex) return learnFromAcknowledgement(node, leader, sender, response.index);
+  if (response.kind === 'heartbeatResponse') return sender.answeredHeartbeat(leader.clock, lastIndex);
+  if (response.kind === 'appendRejected') return learnFromRejection(node, sender, response);
+  if (response.matchIndex <= lastIndex) return learnFromAcknowledgement(node, leader, sender, response.matchIndex);
   reportFollowerAhead(node, response);
   return 'nothingNew';
 }
@@ -71,9 +72,8 @@ function learnFromAcknowledgement(node: NodeState, leader: Leader, sender: Repli
  *
  * Both apply the same function, `matchBound`, to their own log.
  */
-function learnFromRejection(node: NodeState, sender: Replica, rejection: Message): Outcome {
-  const { from, index, rejectHint, logTerm } = rejection;
-  const hint = logTerm === 0 ? rejectHint : node.log.matchBound(rejectHint, logTerm).index;
-  node.logger.debug({ from, index, hint }, 'raft append was refused');
-  return sender.rejected(index, hint);
+function learnFromRejection(node: NodeState, sender: Replica, { from, rejectedIndex, hint }: AppendRejected): Outcome {
+  const bound = hint.term === 0 ? hint.index : node.log.matchBound(hint.index, hint.term).index;
+  node.logger.debug({ from, index: rejectedIndex, hint: bound }, 'raft append was refused');
+  return sender.rejected(rejectedIndex, bound);
 }

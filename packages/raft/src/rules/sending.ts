@@ -7,9 +7,7 @@ import type { Leader } from '../node/roles.ts';
 import { namesMember } from '../types/conf-state.ts';
 import { isRaftError } from '../types/errors.ts';
 import { asIndex, type LogIndex, minIndex } from '../types/identifiers.ts';
-import { MessageType } from '../types/message.ts';
 import { isEmptySnapshot, type Snapshot } from '../types/snapshot.ts';
-import { appendMessage } from './messages.ts';
 
 /* What a leader sends to its peers: entries, snapshots and heartbeats. */
 
@@ -45,11 +43,13 @@ export function fillWindow(node: NodeState, leader: Leader, peer: Replica): void
 
 /** Heartbeats bypass flow control, so that a follower with a full pipeline still hears its leader. */
 export function sendHeartbeats(node: NodeState, leader: Leader): void {
-  const context = leader.readRounds.newestContext;
+  node.assertLeads(leader);
+  const readRound = leader.readRounds.newestContext;
   for (const peer of leader.replicas.peers) {
+    assert(peer.match <= node.log.lastIndex, 'a peer matches entries that the leader does not have');
     // A heartbeat names no position, and after `match` the peer may hold entries that are not the committed ones.
     const commit = minIndex(peer.match, node.log.commit);
-    node.send({ type: MessageType.heartbeat, to: peer.id, commit, context });
+    node.send(peer.id, { kind: 'heartbeat', commit, readRound });
     peer.sentHeartbeat(commit);
   }
 }
@@ -71,11 +71,13 @@ function deliver(node: NodeState, leader: Leader, peer: Replica, payload: Payloa
 
 function sendAppend(node: NodeState, leader: Leader, peer: Replica, payload: 'entries' | 'emptyAppend'): void {
   const { log, settings } = node;
-  const index = asIndex(peer.next - 1);
-  const logTerm = log.termAt(index);
-  assert(logTerm !== undefined, 'an append must follow a position that the log knows');
+  node.assertLeads(leader);
+  assert(log.lastTerm === node.term, "a leader's log must end in its own term");
+  const previousIndex = asIndex(peer.next - 1);
+  const previousTerm = log.termAt(previousIndex);
+  assert(previousTerm !== undefined, 'an append must follow a position that the log knows');
   const entries = payload === 'entries' ? log.page(peer.next, log.lastIndex, settings.maxMessageBytes) : [];
-  node.effects.send(appendMessage(node, peer.id, index, logTerm, entries));
+  node.send(peer.id, { kind: 'append', previousIndex, previousTerm, entries, leaderCommit: log.commit });
   peer.sentAppend(entries, log.commit, leader.clock);
 }
 
@@ -92,7 +94,7 @@ function offerSnapshot(node: NodeState, leader: Leader, peer: Replica): void {
     assert(index >= peer.match, () => `the log was compacted beyond its snapshot, which is at ${index}`);
     node.logger.debug({ to, index, term, next: peer.next }, 'raft sends a snapshot');
     peer.sentSnapshot(index);
-    node.send({ type: MessageType.snapshot, to, snapshot });
+    node.send(to, { kind: 'snapshot', snapshot });
   } else {
     reportWithheld(node, leader, peer, index);
   }

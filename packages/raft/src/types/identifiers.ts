@@ -75,6 +75,11 @@ export function asIndex(value: number): LogIndex {
 }
 
 /** @internal */
+export function asTerm(value: number): Term {
+  return value as Term;
+}
+
+/** @internal */
 export function minIndex(a: LogIndex, b: LogIndex): LogIndex {
   return a < b ? a : b;
 }

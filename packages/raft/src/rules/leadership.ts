@@ -13,16 +13,15 @@ import { acceptData } from './proposals.ts';
 import { openRound } from './reads.ts';
 import { sendHeartbeats } from './sending.ts';
 
-/* Taking office, and the periodic duties that keep a leader in it. */
+/* The start of a leadership, and a leader's periodic duties. */
 
-export function takeOffice(node: NodeState): void {
+export function becomeLeader(node: NodeState): void {
   const { id, settings, membership } = node;
   const { lastIndex } = node.log;
   assert(namesMember(membership, id), () => `node ${id} leads and is not a member`);
   assert(node.vote === id, 'invariant 1: a leader has voted for another node in its term');
-  // A leader has no election timer. It draws one anyway, because the sequence of draws is specified: a seed gives the
-  // same run in every version.
-  node.drawTimer();
+  assert(node.role.kind === 'candidate', 'only a candidate becomes the leader');
+  assert(!node.log.hasPendingSnapshot, 'a node becomes the leader while it restores a snapshot');
 
   const leader: Leader = {
     kind: 'leader',
@@ -32,6 +31,7 @@ export function takeOffice(node: NodeState): void {
     replicas: new ReplicaSet(id, membership, (member) =>
       member === id ? Replica.ofLeader(id, lastIndex, settings) : Replica.inherited(member, lastIndex, settings),
     ),
+    removedAt: new Map(),
     transferTarget: undefined,
     transferEndsAt: 0,
     // Any inherited entry may be a membership change.
