@@ -303,7 +303,7 @@ export class FetchSession {
 
   /** Whether the logs agree up to the fetch offset. After a new leader epoch this is checked again. */
   #agrees(entry: Entry): boolean {
-    return entry.isAgreed && !this.#changed.has(entry);
+    return entry.isAgreed && !this.#changed.has(entry) && !this.#behind.has(entry);
   }
 
   /** The last response was lost. */

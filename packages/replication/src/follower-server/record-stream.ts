@@ -12,7 +12,9 @@ import type { Partition } from '../partition/partition.ts';
 import type { FindServed, ServedPartition } from './fetch-session.ts';
 
 /** The part of a partition that records are streamed from. */
-export type StreamedPartition = ServedPartition & Pick<Partition, 'followerAdvanced'>;
+export type StreamedPartition = ServedPartition &
+  Pick<Partition, 'followerAdvanced'> &
+  Partial<Pick<Partition, 'leaderEpoch'>>;
 
 export interface RecordStreamDependencies {
   readonly brokerId: number;
@@ -290,8 +292,9 @@ export class RecordStream {
     const done = (found: PartitionFetchAnswer | undefined): void => {
       this.#readingBytes -= maxBytes;
       entry.read = found;
-      if (this.#entries.get(entry.handle) !== entry) return;
-      if (found === undefined) this.#endPartition(entry);
+      // Even if this partition has left, others may be waiting for its share of the window.
+      if (this.#entries.get(entry.handle) !== entry) this.#wantFlush();
+      else if (found === undefined) this.#endPartition(entry);
       else this.#noteChange(entry);
     };
     response.then(done, () => done(undefined));
@@ -299,8 +302,10 @@ export class RecordStream {
 
   #addEnds(records: StreamedRecords[]): void {
     for (const entry of this.#otherEnds) {
-      if (!entry.isAgreed) continue;
-      const { highWatermark, logStartOffset } = entry.partition;
+      const { highWatermark, logStartOffset, leaderEpoch = entry.leaderEpoch } = entry.partition;
+      // A partition outlives its leader epoch here while the window is full or its read runs. A later high watermark
+      // may cover records that the follower has to truncate.
+      if (!entry.isAgreed || leaderEpoch !== entry.leaderEpoch) continue;
       this.#rememberSentEnds(entry, { highWatermark, logStartOffset });
       records.push({ handle: entry.handle, highWatermark, logStartOffset, sizeBytes: 0, chunks: [] });
     }
