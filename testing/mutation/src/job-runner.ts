@@ -1,10 +1,10 @@
 // Runs in a worker of vitest.
 import { existsSync, readFileSync } from 'node:fs';
-import { registerHooks, stripTypeScriptTypes } from 'node:module';
+import { flushCompileCache, registerHooks, stripTypeScriptTypes } from 'node:module';
 import { connect } from 'node:net';
 import { join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
-import { setImmediate } from 'node:timers/promises';
+import { setImmediate, setTimeout } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { InstrumenterContext } from '@stryker-mutator/api/core';
 import { inject, type RunnerTask, TestRunner, vi } from 'vitest';
@@ -75,6 +75,13 @@ function messageOf(task: RunnerTask): string {
   return `${task.fullName}: ${task.result?.errors?.[0]?.message.slice(0, 300) ?? 'a hook has failed'}`;
 }
 
+/** Whether a test that has timed out still computes, and would slow all later ones. */
+async function isBusy(): Promise<boolean> {
+  const start = performance.eventLoopUtilization();
+  await setTimeout(100);
+  return performance.eventLoopUtilization(start).utilization > 0.5;
+}
+
 /** Takes over the worker, which from then on runs the plugin's jobs instead of vitest's files. */
 export default class JobServer extends TestRunner {
   #current: JobRunner | undefined;
@@ -82,6 +89,8 @@ export default class JobServer extends TestRunner {
   async onBeforeCollect(): Promise<void> {
     // What runs while a module loads cannot be mutated later. Outside of a test, Stryker counts it as static.
     for (const file of sourceFiles) await import(pathToFileURL(join(directory, file)).href);
+    // This process ends by SIGKILL.
+    flushCompileCache();
     for (const event of ['uncaughtException', 'unhandledRejection'] as const) {
       process.removeAllListeners(event).on(event, (error: unknown) => {
         const isExpected = process.listenerCount(event) > 1;
@@ -96,10 +105,13 @@ export default class JobServer extends TestRunner {
     }
   }
 
-  async #run({ file, testIds, mutant }: Job): Promise<JobResult> {
+  async #run({ file, testIds, mutant, timeoutMs = 0 }: Job): Promise<JobResult> {
     jobCount++;
     // An instance that vitest has not set up reports nothing to its main process.
-    const runner = Object.assign(new JobRunner(this.config), { trace: this.trace, onCleanupWorkerContext: undefined });
+    const runner = Object.assign(new JobRunner({ ...this.config, testTimeout: timeoutMs }), {
+      trace: this.trace,
+      onCleanupWorkerContext: undefined,
+    });
     this.#current = runner;
     runner.setupId = testIds === undefined ? 'setup' : undefined;
     coverage.perTest = {};
@@ -112,7 +124,9 @@ export default class JobServer extends TestRunner {
     await setImmediate();
     stryker.activeMutant = undefined;
     if (result?.result?.state === 'fail') runner.failure ??= { message: messageOf(result) };
-    if (testIds !== undefined) return { tests: [], failure: runner.failure };
+    const hasTimedOut = runner.failure?.message.includes('Test timed out') ?? false;
+    if (hasTimedOut && (await isBusy())) process.kill(process.pid, 'SIGKILL');
+    if (testIds !== undefined) return { tests: [], failure: runner.failure, hasTimedOut };
 
     // Any test of the file may depend on what its hooks have run.
     const { setup, ...own } = coverage.perTest;

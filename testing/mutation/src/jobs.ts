@@ -17,6 +17,8 @@ export interface Job {
   readonly file: string;
   /** Undefined runs all, and measures their coverage. */
   readonly testIds: readonly string[] | undefined;
+  /** For each test. One that waits idly for longer fails, which spares a new process. Default: none. */
+  readonly timeoutMs?: number;
   readonly mutant?: { readonly id: string; readonly hitLimit: number | undefined };
 }
 
@@ -32,5 +34,6 @@ export interface JobResult {
   readonly tests: readonly MeasuredTest[];
   /** Without a `testId`, a hook has failed or an error was not handled. */
   readonly failure?: { readonly testId?: string; readonly message: string } | undefined;
+  readonly hasTimedOut?: boolean;
   readonly coverage?: MutantCoverage | undefined;
 }

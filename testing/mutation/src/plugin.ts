@@ -72,7 +72,7 @@ class WarmRunner implements TestRunner {
       const { testId, message = 'hangs or crashes' } = result?.failure ?? {};
       const suspects = batch.filter(({ id }) => testId === undefined || id === testId);
       if (!(await this.#passWithoutMutant(suspects))) continue;
-      if (result === undefined) return { status: MutantRunStatus.Timeout, reason: message };
+      if (result === undefined || result.hasTimedOut) return { status: MutantRunStatus.Timeout, reason: message };
       // What an earlier mutant has left running can fail a test too, but hardly before and after a pass.
       if (await this.#pass(suspects, mutant)) continue;
       if (testId !== undefined) this.#order.recordKill(testId, activeMutant.fileName);
@@ -101,8 +101,9 @@ class WarmRunner implements TestRunner {
 
   #run(tests: readonly MeasuredTest[], mutant: Job['mutant']): Promise<JobResult | undefined> {
     const usualMs = tests.reduce((sum, { elapsedMs }) => sum + elapsedMs, 0);
+    const timeoutMs = Math.round(2000 + 5 * Math.max(...tests.map(({ elapsedMs }) => elapsedMs)));
     const job = { file: tests[0]?.file ?? '', testIds: tests.map(({ id }) => id), ...(mutant && { mutant }) };
-    return this.#worker.run(job, 3000 + 5 * usualMs);
+    return this.#worker.run({ ...job, timeoutMs }, timeoutMs + 1000 + 3 * usualMs);
   }
 }
 

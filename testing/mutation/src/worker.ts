@@ -97,9 +97,7 @@ export class Worker {
     const vitest = await createVitest({ watch: false, reporters: [{}], cache: false, onConsoleLog: () => false });
     for (const { config } of vitest.projects) {
       config.runner = join(import.meta.dirname, 'job-runner.ts');
-      // Instrumented code is slower, and each job has its own timeout.
-      config.testTimeout = 0;
-      config.execArgv.push('--max-old-space-size=2048');
+      config.execArgv.push('--max-old-space-size=2048', '--min-semi-space-size=32', '--single-threaded-gc');
     }
     return vitest;
   }
