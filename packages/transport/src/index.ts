@@ -14,6 +14,7 @@ export {
   type Codec,
   defineChannel,
   jsonCodec,
+  type PendingLimits,
   type WhenFull,
 } from './api/channel.ts';
 export type { TransportDependencies } from './api/dependencies.ts';

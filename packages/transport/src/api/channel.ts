@@ -1,6 +1,6 @@
 import { assertJsonValue, defineOptions, is, type OptionsReader, type Rule } from '@streambus/runtime';
 import * as z from 'zod/mini';
-import { integer, invalidOption, isName } from './option-schemas.ts';
+import { integer, invalidOption, isName, optionalLimit } from './option-schemas.ts';
 
 /**
  * Encodes and decodes the messages of a channel. It is a pure function: the same message has the same bytes on every
@@ -40,7 +40,22 @@ export type ChannelPriority = 'urgent' | 'normal' | 'bulk';
 /** Which message is dropped when a queue is full. */
 export type WhenFull = 'drop-newest' | 'drop-oldest';
 
-export interface ChannelOptions<Message> {
+/**
+ * Limits for the calls of a `Messenger` that have not resolved or rejected yet. They apply to each peer separately, so
+ * an absent peer does not affect calls to others. A call above them fails at once with `MESSENGER_BUSY` and the outcome
+ * `rejected`.
+ */
+export interface PendingLimits {
+  /**
+   * Maximum number of pending calls per peer. A `request` is pending until its response arrives, and a `write` until its
+   * message is in the channel's queue. Further calls fail with `MESSENGER_BUSY`. Default 65,536.
+   */
+  readonly maxPendingCalls?: number | undefined;
+  /** Like `maxPendingCalls`, for their encoded bytes. A larger call is accepted if no other is pending. Default 256 MiB. */
+  readonly maxPendingBytes?: number | undefined;
+}
+
+export interface ChannelOptions<Message> extends PendingLimits {
   /** 1 to 64 bytes of UTF-8. Both peers need a channel with the same name. */
   readonly name: string;
   readonly codec: Codec<Message>;
@@ -80,8 +95,9 @@ export interface ChannelOptions<Message> {
  * the channel has no handler.
  */
 export interface Channel<Message>
-  extends Required<Omit<ChannelOptions<Message>, 'backpressure'>>,
-    Pick<ChannelOptions<Message>, 'backpressure'> {}
+  extends Required<Omit<ChannelOptions<Message>, 'backpressure' | keyof PendingLimits>>,
+    Pick<ChannelOptions<Message>, 'backpressure'>,
+    PendingLimits {}
 
 /** A channel with messages of any type. */
 // biome-ignore lint/suspicious/noExplicitAny: a channel both takes and gives its messages, so no other type stands for all of them
@@ -110,6 +126,8 @@ export const readChannelOptions: OptionsReader<ChannelOptions<unknown>, Channel<
       whilePeerIsDown: z._default(z.enum(['keep', 'drop']), 'keep'),
       reusesMemory: z._default(z.boolean(), false),
       backpressure: z.optional(z.boolean()),
+      maxPendingCalls: optionalLimit(),
+      maxPendingBytes: optionalLimit(),
     }),
   invalidOption,
 );
@@ -128,7 +146,9 @@ export const isChannel: Rule = [
 export function channelFieldsOf(channel: AnyChannel): AnyChannel {
   if (!('maxOpenRequests' in channel)) return channel;
   const { name, codec, priority, maxQueuedMessages, maxQueuedBytes, whenFull, whilePeerIsDown, reusesMemory } = channel;
-  return { name, codec, priority, maxQueuedMessages, maxQueuedBytes, whenFull, whilePeerIsDown, reusesMemory };
+  const { maxPendingCalls, maxPendingBytes } = channel;
+  const limits = { maxQueuedMessages, maxQueuedBytes, maxPendingCalls, maxPendingBytes };
+  return { name, codec, priority, whenFull, whilePeerIsDown, reusesMemory, ...limits };
 }
 
 /**

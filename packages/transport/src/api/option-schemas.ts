@@ -20,6 +20,11 @@ export function integer(
   return z._default(z.custom<number>(...is.integer(min, max)), fallback);
 }
 
+/** A positive integer that stays absent if it is not given. */
+export function optionalLimit(): z.ZodMiniOptional<z.ZodMiniCustom<number, number>> {
+  return z.optional(z.custom<number>(...is.integer(1)));
+}
+
 /** A name that is sent to peers. Half of a surrogate pair would arrive as another character. */
 export function isName(maxBytes: number): Rule {
   const test = (value: unknown): boolean =>

@@ -1,4 +1,4 @@
-import { defineOptions, is, type OptionsReader, type Rule } from '@streambus/runtime';
+import { defineOptions, is, type OptionsReader, type Rule, type WithDefaults } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import {
   type AnyChannel,
@@ -9,11 +9,12 @@ import {
   isCodec,
   jsonCodec,
   maxChannelNameBytes,
+  type PendingLimits,
 } from '../api/channel.ts';
-import { integer, invalidOption, isName } from '../api/option-schemas.ts';
+import { integer, invalidOption, isName, optionalLimit } from '../api/option-schemas.ts';
 import { envelopeCodec, protocolMaxOpenRequests } from './envelope.ts';
 
-export interface RequestOptions<Request, Response> {
+export interface RequestOptions<Request, Response> extends PendingLimits {
   /** 1 to 64 bytes of UTF-8, and unique among the transport's channels. Both nodes need a request with this name. */
   readonly name: string;
   /** Default: JSON, and `undefined` for a request without an argument. */
@@ -41,7 +42,7 @@ export interface RequestOptions<Request, Response> {
 /** A type of request. It is also a channel, and must be among the `channels` of the transport. */
 export interface RequestDefinition<Request, Response>
   extends AnyChannel,
-    Required<Omit<RequestOptions<Request, Response>, 'name' | 'priority'>> {}
+    Required<Omit<RequestOptions<Request, Response>, 'name' | 'priority' | keyof PendingLimits>> {}
 
 /** A request with any types. */
 // biome-ignore lint/suspicious/noExplicitAny: codecs both take and give their values, so no other type stands for all of them
@@ -61,7 +62,7 @@ const optionalJsonCodec: Codec<unknown> = {
 
 type AnyOptions = RequestOptions<unknown, unknown>;
 
-const readRequestOptions: OptionsReader<AnyOptions, Required<AnyOptions>> = defineOptions(
+const readRequestOptions: OptionsReader<AnyOptions, WithDefaults<AnyOptions, keyof PendingLimits>> = defineOptions(
   'defineRequest',
   () =>
     z.object({
@@ -71,6 +72,8 @@ const readRequestOptions: OptionsReader<AnyOptions, Required<AnyOptions>> = defi
       priority: z._default(z.enum(['urgent', 'normal', 'bulk']), 'normal'),
       maxOpenRequests: integer(256, 1, protocolMaxOpenRequests),
       maxOpenBytes: integer(16 * 1024 * 1024, 1),
+      maxPendingCalls: optionalLimit(),
+      maxPendingBytes: optionalLimit(),
       failFast: z._default(z.boolean(), false),
       exposesErrors: z._default(z.boolean(), true),
     }),

@@ -10,7 +10,8 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  * - `MESSENGER_TOO_LARGE`: a request, response or message exceeds `maxMessageBytes` of either node.
  * - `MESSENGER_NO_HANDLER`: the peer has the request, and no handler for it now. Retriable.
  * - `MESSENGER_HANDLER_FAILED`: the handler threw. `cause` has the `name`, `message` and `code` of its error.
- * - `MESSENGER_BUSY`: too many calls are pending on this node, or open on the peer. Retriable.
+ * - `MESSENGER_BUSY`: too many calls are pending on this node (`maxPendingCalls`, `maxPendingBytes`), or open on the
+ *   peer. Retriable.
  * - `MESSENGER_DISCONNECTED`: the connection was lost before the response, or the peer is stopping. With `failFast`,
  *   also when the peer is not connected. Retriable.
  * - `MESSENGER_TIMEOUT`: the call timed out. Retriable.

@@ -34,8 +34,8 @@ export type MessengerHandler<Request, Response> = (
  * 3. No message is dropped for lack of room, so the messenger never causes `onUnreachable` for a connected peer.
  * 4. Per peer and request, at most `maxOpenRequests` handlers run, even if they ignore their signals, and as many
  *    requests wait for them. `maxOpenBytes` applies in the same way.
- * 5. Per peer and request or channel, at most 65,536 calls and 256 MiB are pending. Further calls fail with
- *    `MESSENGER_BUSY`.
+ * 5. Per peer and request or channel, at most `maxPendingCalls` calls with `maxPendingBytes` are pending. Further calls
+ *    fail with `MESSENGER_BUSY`.
  */
 export interface Messenger {
   /**

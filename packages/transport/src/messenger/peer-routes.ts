@@ -71,7 +71,7 @@ export class PeerRoutes {
   writer(channel: AnyChannel): Writer {
     const known = this.#writers.get(channel);
     if (known !== undefined) return known;
-    const writer = new Writer(this.#createRoute(channel), subjectOf('message', channel, this.#id));
+    const writer = new Writer(this.#createRoute(channel), channel, subjectOf('message', channel, this.#id));
     this.#writers.set(channel, writer);
     return writer;
   }

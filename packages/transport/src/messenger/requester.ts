@@ -44,7 +44,7 @@ export class Requester {
   readonly #subject: string;
   readonly #calls = new Map<number, Call>();
   readonly #waiting = new LinkedList<Call>();
-  readonly #pending = createPendingBudget();
+  readonly #pending: Budget;
   /** The calls that are queued or sent. */
   readonly #open: Budget;
   #lastId = 0;
@@ -57,6 +57,7 @@ export class Requester {
     this.#route = route;
     this.#definition = definition;
     this.#subject = subject;
+    this.#pending = createPendingBudget(definition);
     // With `failFast` the peer decides, because requests that it has already responded to still count here.
     this.#open = definition.failFast
       ? new Budget(protocolMaxOpenRequests, Number.POSITIVE_INFINITY)
@@ -65,7 +66,8 @@ export class Requester {
 
   /** @throws MessengerError */
   request(payload: Payload, options: CallOptions): Promise<unknown> {
-    if (!this.#pending.tryAdd(payload.length)) throw toMessengerError(this.#subject, tooManyPending, false);
+    if (!this.#pending.tryAdd(payload.length))
+      throw toMessengerError(this.#subject, tooManyPending(this.#pending), false);
     return new Promise((resolve, reject) => {
       const call: Call = {
         id: this.#nextId(),

@@ -1,3 +1,4 @@
+import type { PendingLimits } from '../api/channel.ts';
 import type { NodeId } from '../api/options.ts';
 import type { SendResult } from '../api/transport.ts';
 import { Budget } from './budget.ts';
@@ -16,15 +17,17 @@ export interface Route<Message> {
   describeWait(): string;
 }
 
-const maxPendingCalls = 65_536;
-const maxPendingBytes = 256 * 1024 * 1024;
-
-/** The limit for the pending calls of one route, so that a missing peer cannot delay calls to others. */
-export function createPendingBudget(): Budget {
+/** Each route has its own, so that a missing peer cannot delay calls to others. */
+export function createPendingBudget({
+  maxPendingCalls = 65_536,
+  maxPendingBytes = 256 * 1024 * 1024,
+}: PendingLimits): Budget {
   return new Budget(maxPendingCalls, maxPendingBytes);
 }
 
-export const tooManyPending: Failure = {
-  code: 'MESSENGER_BUSY',
-  reason: `too many calls are pending; at most ${maxPendingCalls} calls and ${maxPendingBytes} bytes are allowed`,
-};
+export function tooManyPending({ maxMessages, maxBytes }: Budget): Failure {
+  return {
+    code: 'MESSENGER_BUSY',
+    reason: `too many calls are pending; at most ${maxMessages} calls and ${maxBytes} bytes are allowed (maxPendingCalls, maxPendingBytes)`,
+  };
+}

@@ -1,4 +1,6 @@
+import type { PendingLimits } from '../api/channel.ts';
 import type { ListEntry } from '../tools/linked-list.ts';
+import type { Budget } from './budget.ts';
 import type { Expiring } from './deadlines.ts';
 import { type Failure, sendFailures, toMessengerError } from './failures.ts';
 import type { CallOptions } from './messenger.ts';
@@ -10,20 +12,22 @@ import type { Outgoing } from './send-queue.ts';
 export class Writer {
   readonly #route: Route<unknown>;
   readonly #subject: string;
-  readonly #budget = createPendingBudget();
+  readonly #budget: Budget;
   readonly #pending = new Set<Expiring>();
 
   /** @param subject - names these calls in errors */
-  constructor(route: Route<unknown>, subject: string) {
+  constructor(route: Route<unknown>, limits: PendingLimits, subject: string) {
     this.#route = route;
     this.#subject = subject;
+    this.#budget = createPendingBudget(limits);
   }
 
   /** @returns a promise if the message has to wait @throws MessengerError */
   write(message: unknown, payload: Payload, options: CallOptions): Promise<void> | undefined {
     const route = this.#route;
     if (route.queue.isEmpty && route.trySend(message, payload.chunks) === 'queued') return undefined;
-    if (!this.#budget.tryAdd(payload.length)) throw toMessengerError(this.#subject, tooManyPending, false);
+    if (!this.#budget.tryAdd(payload.length))
+      throw toMessengerError(this.#subject, tooManyPending(this.#budget), false);
     return new Promise((resolve, reject) => {
       let entry: ListEntry<Outgoing> | undefined;
       const end = (failure?: Failure): void => {
