@@ -21,6 +21,7 @@ import { checkChunks, checkListener, checkNodeId, notify, unknownChannel } from 
 import { type ResolvedDependencies, resolveDependencies, type TransportDependencies } from './api/dependencies.ts';
 import { TransportError } from './api/errors.ts';
 import type { TransportMetrics } from './api/metrics.ts';
+import { invalidOption } from './api/option-schemas.ts';
 import type { NodeId, Peer, TransportOptions } from './api/options.ts';
 import type { Asker, RequestHandler } from './api/request.ts';
 import { type ResolvedOptions, resolveOptions, resolvePeers } from './api/resolve-options.ts';
@@ -33,6 +34,7 @@ import { checkHello } from './handshake/check-hello.ts';
 import { type DialResult, dial } from './handshake/dial.ts';
 import type { LinkSecurity } from './handshake/secure-link.ts';
 import { checkPeerCertificate } from './handshake/verify-certificate.ts';
+import { isRequest } from './messenger/define-request.ts';
 import { PeerAddresses } from './peer/peer-addresses.ts';
 import { peerMetrics } from './peer/peer-metrics.ts';
 import { RemotePeer, type RemotePeerDependencies } from './peer/remote-peer.ts';
@@ -200,6 +202,10 @@ class SocketTransport implements BuiltInTransport {
     if (this.#phase !== 'running') throw new TransportError('TRANSPORT_STATE', `setGuests while ${this.#phase}`);
     checkArgument('guests', guests, is.arrayOf(is.object));
     checkArgument('channels', channels, is.arrayOf(is.object));
+    // A messenger gets no events of guests, so it could send an old response to a guest that has restarted.
+    const request = channels.find(isRequest);
+    if (request !== undefined)
+      throw invalidOption(`guests cannot use the request '${request.name}'; give them channels from defineChannel`);
     const wanted = new Map(resolvePeers(guests, this.#options).map((guest) => [guest.id, guest]));
     this.#guestChannels = new Set(channels.map((channel) => this.#numberOf(channel)));
     this.#wantedGuests = wanted;

@@ -144,6 +144,7 @@ export interface Transport extends Startable, AsyncDisposable {
    * A node that is a peer is ignored. A guest that {@link setPeers} lists becomes a peer with a new connection, so that
    * both sides get `onPeerUp` when all channels work.
    *
+   * @param channels - one-way channels; a request from `defineRequest` is refused
    * @throws TransportError as {@link setPeers}
    */
   setGuests?(guests: readonly Peer[], channels: readonly AnyChannel[]): void;

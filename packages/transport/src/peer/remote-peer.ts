@@ -220,7 +220,7 @@ export class RemotePeer {
       return this.#dropped(channelNumber, 'peer-down');
     }
     const encoded = encodeMessage(channel.codec, message);
-    if (encoded.length > this.outbox.maxMessageBytes) return this.#dropped(channelNumber, 'too-large');
+    if (this.outbox.isTooLarge(sender, encoded.length)) return this.#dropped(channelNumber, 'too-large');
     // All messages of one turn get the same time, because reading the clock costs more than queueing a message.
     const nowMs = this.#connection?.flushWantedMs ?? this.#dependencies.clock.monotonicMs();
     const outcome = sender.offer(encoded, nowMs);
@@ -236,7 +236,7 @@ export class RemotePeer {
     if (connection === undefined) return 'peer-down';
     const sender = this.outbox.senders[channelNumber];
     if (sender === undefined || !sender.known) return 'no-such-channel';
-    if (message.length > this.outbox.maxMessageBytes) return 'too-large';
+    if (this.outbox.isTooLarge(sender, message.length)) return 'too-large';
     const nowMs = connection.flushWantedMs ?? this.#dependencies.clock.monotonicMs();
     if (!sender.offerIfRoom(message, nowMs)) return 'queue-full';
     connection.requestFlush(nowMs);
@@ -529,13 +529,16 @@ export class RemotePeer {
     this.#reportedLosses.add(cause);
     queueMicrotask(() => {
       if (this.#running) this.#dependencies.events.onUnreachable(this.id, cause);
+      else this.#reportedLosses.delete(cause);
     });
   }
 
   /** Reports the messages that were dropped because this node stopped or removed the peer. */
   #noteLastLoss(): void {
-    if (this.#reportedLosses.has('peer-down')) return;
-    queueMicrotask(() => this.#dependencies.events.onUnreachable(this.id, 'peer-down'));
+    // Decided later, because the stop cancels a report from earlier in this turn.
+    queueMicrotask(() => {
+      if (!this.#reportedLosses.has('peer-down')) this.#dependencies.events.onUnreachable(this.id, 'peer-down');
+    });
   }
 
   #noteSent(): void {

@@ -31,8 +31,8 @@ export class Outbox {
   };
   /** Bytes that `normal` may send before `bulk` gets its turn. */
   #normalCreditBytes = maxCreditBytes;
-  #maxMessageBytes: number;
   readonly #ownMaxMessageBytes: number;
+  #peerMaxMessageBytes = Number.POSITIVE_INFINITY;
 
   constructor(channels: readonly AnyChannel[], maxMessageBytes: number) {
     const places = placeChannels(channels);
@@ -46,31 +46,36 @@ export class Outbox {
       bulk: this.#ringOf('bulk'),
     };
     this.#ownMaxMessageBytes = maxMessageBytes;
-    this.#maxMessageBytes = maxMessageBytes;
   }
 
   /** The smaller limit of both nodes, while connected. */
   get maxMessageBytes(): number {
-    return this.#maxMessageBytes;
+    return Math.min(this.#ownMaxMessageBytes, this.#peerMaxMessageBytes);
+  }
+
+  /** The peer also counts the name before a multiplexed message, and closes the connection if the sum is too large. */
+  isTooLarge({ place }: ChannelSender, messageBytes: number): boolean {
+    const prefixBytes = place.prefix?.length ?? 0;
+    return messageBytes > this.#ownMaxMessageBytes || prefixBytes + messageBytes > this.#peerMaxMessageBytes;
   }
 
   /** @returns the reason if messages were dropped because the peer does not accept them */
   connected(peer: OutboxPeer): SendDropCause | undefined {
-    this.#maxMessageBytes = Math.min(this.#ownMaxMessageBytes, peer.maxMessageBytes);
+    this.#peerMaxMessageBytes = peer.maxMessageBytes;
     let dropped: SendDropCause | undefined;
     const names = new Set(peer.channelNames);
     for (const sender of this.senders) {
       assert(!sender.hasPartlySentMessage && !sender.paused, 'a connection inherits no state of the previous one');
       sender.known = names.has(sender.place.listedName);
       if (!sender.known && sender.dropAll('no-such-channel') > 0) dropped ??= 'no-such-channel';
-      if (sender.dropTooLarge(this.#maxMessageBytes) > 0) dropped ??= 'too-large';
+      if (sender.dropTooLarge(this.maxMessageBytes) > 0) dropped ??= 'too-large';
     }
     return dropped;
   }
 
   /** @returns whether messages were dropped */
   disconnected(): boolean {
-    this.#maxMessageBytes = this.#ownMaxMessageBytes;
+    this.#peerMaxMessageBytes = Number.POSITIVE_INFINITY;
     let dropped = false;
     for (const sender of this.senders) {
       sender.rewind();

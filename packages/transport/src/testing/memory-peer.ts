@@ -160,8 +160,12 @@ export class MemoryPeer implements LinkOwner {
     if (localReason === 'local-stop') this.#sendQueued(Number.POSITIVE_INFINITY);
     this.#deactivate();
     this.#disconnect(goodbye, localReason);
-    if (this.#outbox.isEmpty || this.#reportedLosses.has('peer-down')) return;
-    queueMicrotask(() => this.#host.tell((listener) => listener.onUnreachable?.(this.id, 'peer-down')));
+    if (this.#outbox.isEmpty) return;
+    // Decided later, because the stop cancels a report from earlier in this turn.
+    queueMicrotask(() => {
+      if (this.#reportedLosses.has('peer-down')) return;
+      this.#host.tell((listener) => listener.onUnreachable?.(this.id, 'peer-down'));
+    });
   }
 
   /** Ends it as a process crash would, without notifying local listeners. */
@@ -414,6 +418,7 @@ export class MemoryPeer implements LinkOwner {
     this.#reportedLosses.add(cause);
     queueMicrotask(() => {
       if (this.#active) this.#host.tell((listener) => listener.onUnreachable?.(this.id, cause));
+      else this.#reportedLosses.delete(cause);
     });
   }
 

@@ -2,7 +2,7 @@ import type { Connection, Listener } from '@streambus/runtime';
 import type { MemoryNetwork } from '@streambus/runtime/testing';
 import type { NodeId } from '@streambus/transport';
 import { decodeHandshake, encodeHello, encodeRefusal, type Handshake, type Hello } from '../../src/wire/hello.ts';
-import { concat } from './frame-bytes.ts';
+import { concat, type FrameEvent, readFrames } from './frame-bytes.ts';
 import { addressOf } from './simulated-world.ts';
 
 /** A hello as a well-behaved node sends it. */
@@ -44,6 +44,17 @@ export class RawConnection {
   /** What came before anything else: a hello, a refusal, or nothing yet. */
   get handshake(): Handshake | undefined {
     return decodeHandshake(this.#received)?.handshake;
+  }
+
+  /** The reason of a refusal, or else the type of the first message. */
+  get verdict(): string | undefined {
+    const { handshake } = this;
+    return handshake?.type === 'refusal' ? handshake.refusal.reason : handshake?.type;
+  }
+
+  /** What has arrived after the first message. */
+  get frames(): readonly FrameEvent[] {
+    return readFrames(this.#received.subarray(decodeHandshake(this.#received)?.length));
   }
 
   say(...bytes: Uint8Array[]): void {
