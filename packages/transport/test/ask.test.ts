@@ -1,5 +1,5 @@
 import { createNodeNetwork, createNodeTls, freePort, nodeClock, nodeRandom } from '@streambus/runtime/node';
-import { createRecordingLogger } from '@streambus/runtime/testing';
+import { createMemoryNetwork, createRecordingLogger } from '@streambus/runtime/testing';
 import { ask, createTransport, defineChannel, jsonCodec, type TransportOptions } from '@streambus/transport';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
 import { describe, expect, it, vi } from 'vitest';
@@ -106,7 +106,8 @@ describe('one-off requests from clients that are not peers', () => {
       code: 'TRANSPORT_INVALID_OPTION',
     });
     const far = { host: '192.0.2.1', port: 1 };
-    await expect(ask({ address: far, question: encode('who') }, dependencies)).rejects.toMatchObject({
+    const inMemory = { clock: nodeClock, network: createMemoryNetwork({ clock: nodeClock }) };
+    await expect(ask({ address: far, question: encode('who') }, inMemory)).rejects.toMatchObject({
       code: 'TRANSPORT_PLAINTEXT_REFUSED',
     });
     await expect(ask({ address, question: encode('who') }, dependencies)).rejects.toMatchObject({

@@ -7,9 +7,13 @@ import {
 import { transportCompliance } from '@streambus/transport/testing';
 import { describe, expect, it } from 'vitest';
 import { hubContext, networkContext } from './support/compliance-contexts.ts';
+import { isFullSize } from './support/size.ts';
+
+const costly = /1000 of them at once|a sender that waits for onRoom|a flood of sends/;
+const cases = transportCompliance.filter(({ name }) => isFullSize || !costly.test(name));
 
 describe('createMemoryTransportHub, with delays of up to 5 ms', () => {
-  it.each(transportCompliance)('$name', async ({ run }) => {
+  it.each(cases)('$name', async ({ run }) => {
     const clock = createManualClock();
     await clock.until(run(hubContext({ clock, random: createSeededRandom(5), maxDelayMs: 5 })));
     expect(clock.pendingTimers).toBe(0);
@@ -17,7 +21,7 @@ describe('createMemoryTransportHub, with delays of up to 5 ms', () => {
 });
 
 describe('createTransport, over TLS in memory', () => {
-  it.each(transportCompliance)('$name', async ({ run }) => {
+  it.each(cases)('$name', async ({ run }) => {
     const clock = createManualClock();
     const random = createSeededRandom(11);
     const network = createMemoryNetwork({ clock, random, transitBytes: 4_194_304 });

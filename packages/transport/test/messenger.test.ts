@@ -14,6 +14,7 @@ import {
 } from '@streambus/transport';
 import { createMemoryTransportHub } from '@streambus/transport/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { sized } from './support/size.ts';
 
 const double = defineRequest<number, number>({ name: 'double', maxOpenRequests: 4 });
 const any = defineRequest({ name: 'any' });
@@ -26,6 +27,8 @@ const events = defineChannel({
   backpressure: true,
 });
 const channels = [double, any, blob, events];
+/** More than the 256 messages of a queue. */
+const many = sized(300, 2000);
 const forever = { timeoutMs: Number.POSITIVE_INFINITY };
 const never = (): Promise<never> => new Promise(() => {});
 const range = (length: number): number[] => Array.from({ length }, (_, index) => index);
@@ -123,8 +126,8 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
   it('waits for a peer that starts later, and keeps the order of calls through full queues', async () => {
     const { clock, start } = createWorld();
     const one = await start(1);
-    const writes = range(1000).map((number) => one.messenger.write(2, events, number));
-    const requests = range(1000).map((number) => one.messenger.request(2, double, number));
+    const writes = range(sized(100, 1000)).map((number) => one.messenger.write(2, events, number));
+    const requests = range(sized(100, 1000)).map((number) => one.messenger.request(2, double, number));
     await clock.advance(10_000);
     const two = await start(2);
     const [received, handled]: [unknown[], number[]] = [[], []];
@@ -132,7 +135,7 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
     two.messenger.handle(double, (_from, number) => handled.push(number));
     await clock.until(Promise.all([...writes, ...requests]));
     await clock.advance(100);
-    expect([received, handled]).toEqual([range(1000), range(1000)]);
+    expect([received, handled]).toEqual([range(sized(100, 1000)), range(sized(100, 1000))]);
     expect(one.losses).toEqual([]);
     expect(one.transport.metrics().peers[0]?.channels['events']?.sendDrops['queue-full']).toBe(0);
   });
@@ -216,8 +219,8 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
 
   it('times out after 30 seconds unless it has a signal, and says what it waited for', async () => {
     const { clock, start } = createWorld();
-    const one = await start(1);
-    await start(2, { clusterId: 'another' });
+    const one = await start(1, { maxBackoffMs: 30_000 });
+    await start(2, { clusterId: 'another', maxBackoffMs: 30_000 });
     const errors: unknown[] = [];
     const { signal } = new AbortController();
     for (const options of [undefined, { signal }, { signal, timeoutMs: 40_000 }]) {
@@ -297,13 +300,13 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
 
   it('refuses every request above its own limit, also when the refusals overflow the queue', async () => {
     const { clock, start } = createWorld();
-    const generous = defineRequest<number, number>({ name: 'double', maxOpenRequests: 2000 });
+    const generous = defineRequest<number, number>({ name: 'double', maxOpenRequests: many });
     const [one, two] = [await start(1, { channels: [generous] }), await start(2)];
     two.messenger.handle(double, never);
     const errors: MessengerError[] = [];
-    for (const value of range(2000)) one.messenger.request(2, generous, value).catch((error) => errors.push(error));
+    for (const value of range(many)) one.messenger.request(2, generous, value).catch((error) => errors.push(error));
     await clock.advance(1000);
-    expect(errors).toHaveLength(1996);
+    expect(errors).toHaveLength(many - 4);
     expect(new Set(errors.map(({ code, outcome }) => `${code} ${outcome}`))).toEqual(
       new Set(['MESSENGER_BUSY rejected']),
     );
@@ -312,7 +315,7 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
 
   it('delivers every cancellation, also when they overflow the queue', async () => {
     const { clock, start } = createWorld();
-    const wide = defineRequest({ name: 'wide', maxOpenRequests: 2000 });
+    const wide = defineRequest({ name: 'wide', maxOpenRequests: many });
     const [one, two] = [await start(1, { channels: [wide] }), await start(2, { channels: [wide] })];
     const signals: AbortSignal[] = [];
     two.messenger.handle(wide, (_from, _value, { signal }) => {
@@ -321,13 +324,13 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
     });
     const controller = new AbortController();
     const calls = Promise.allSettled(
-      range(2000).map(() => one.messenger.request(2, wide, 1, { signal: controller.signal })),
+      range(many).map(() => one.messenger.request(2, wide, 1, { signal: controller.signal })),
     );
     await clock.advance(1000);
     controller.abort();
     await calls;
     await clock.advance(1000);
-    expect(signals.filter(({ aborted }) => aborted)).toHaveLength(2000);
+    expect(signals.filter(({ aborted }) => aborted)).toHaveLength(many);
   });
 
   it('limits the bytes that wait for a missing peer', async () => {
@@ -356,6 +359,15 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
     await clock.until(one.transport.stop());
     await clock.advance(100);
     expect(clock.pendingTimers).toBe(0);
+  });
+
+  it('reports what a stop drops, although a queue has overflowed in the same turn', async () => {
+    const { clock, start } = createWorld();
+    const { transport, losses } = await start(1);
+    await clock.advance(10);
+    for (const number of range(5)) transport.send(2, events, number);
+    await clock.until(transport.stop());
+    expect(losses).toEqual(['peer-down']);
   });
 
   it('tells callers when it has stopped while its transport runs', async () => {

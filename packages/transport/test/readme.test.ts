@@ -2,6 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { freePort } from '@streambus/runtime/node';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { runAsProgram, runReadmeExample } from '../../../scripts/readme-example.ts';
+import { isFullSize } from './support/size.ts';
 
 it('in the first example of README.md, one node gets the response of another', async () => {
   await runReadmeExample(import.meta.url, async (file) => {
@@ -11,23 +12,25 @@ it('in the first example of README.md, one node gets the response of another', a
   });
 });
 
-it('in its example under “Channels”, two peers exchange a message in at most 12 lines', async () => {
-  await runReadmeExample(
-    import.meta.url,
-    async (file) => {
-      const code = await readFile(file, 'utf8');
-      expect(code.trimEnd().split('\n').length).toBeLessThanOrEqual(12);
-      expect(code.match(/(?<=from ')[^']+/g)).toEqual(['@streambus/transport']);
-      await writeFile(file, code.replace('7100 + id', `id === 1 ? ${await freePort()} : ${await freePort()}`));
-      expect((await runAsProgram(file)).toSorted()).toEqual(['1 says: hello, 2', '2 says: hello, 1']);
-    },
-    'Channels',
-  );
-});
+if (isFullSize)
+  it('in its example under “Channels”, two peers exchange a message in at most 12 lines', async () => {
+    await runReadmeExample(
+      import.meta.url,
+      async (file) => {
+        const code = await readFile(file, 'utf8');
+        expect(code.trimEnd().split('\n').length).toBeLessThanOrEqual(12);
+        expect(code.match(/(?<=from ')[^']+/g)).toEqual(['@streambus/transport']);
+        await writeFile(file, code.replace('7100 + id', `id === 1 ? ${await freePort()} : ${await freePort()}`));
+        expect((await runAsProgram(file)).toSorted()).toEqual(['1 says: hello, 2', '2 says: hello, 1']);
+      },
+      'Channels',
+    );
+  });
 
-it('its example under “Test your own transport” runs', async () => {
-  const log = vi.spyOn(console, 'log').mockReturnValue();
-  onTestFinished(() => log.mockRestore());
-  await runReadmeExample(import.meta.url, undefined, 'Test your own transport');
-  expect(log).toHaveBeenCalledWith('ok Stop: frees the address');
-});
+if (isFullSize)
+  it('its example under “Test your own transport” runs', async () => {
+    const log = vi.spyOn(console, 'log').mockReturnValue();
+    onTestFinished(() => log.mockRestore());
+    await runReadmeExample(import.meta.url, undefined, 'Test your own transport');
+    expect(log).toHaveBeenCalledWith('ok Stop: frees the address');
+  });

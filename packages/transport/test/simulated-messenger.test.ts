@@ -3,7 +3,7 @@ import { MessengerSwarm } from './support/messenger-swarm.ts';
 
 /** The long test runs more seeds, and fresh ones. */
 const firstSeed = Number(process.env['MESSENGER_FIRST_SEED'] ?? 1);
-const seeds = Number(process.env['MESSENGER_SEEDS'] ?? 6);
+const seeds = Number(process.env['MESSENGER_SEEDS'] ?? 3);
 
 describe('2,000 calls through kills, resets, stalls and full queues', () => {
   const seen = new Set<string>();

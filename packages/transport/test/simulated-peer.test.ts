@@ -9,6 +9,7 @@ import {
   type SimulatedNode,
   SimulatedWorld,
 } from './support/simulated-world.ts';
+import { sized } from './support/size.ts';
 
 const channel = defineChannel({ name: 'c', codec: bytesCodec, maxQueuedMessages: 4 });
 const dropping = defineChannel({ name: 'd', codec: bytesCodec, maxQueuedMessages: 1000, whilePeerIsDown: 'drop' });
@@ -98,7 +99,7 @@ describe('connection attempts to an absent peer', () => {
   it('end with the first that succeeds', async () => {
     const [one, two] = await startBoth();
     const attempts = [one.attempts.length, two.attempts.length];
-    await world.clock.advance(60_000);
+    await world.clock.advance(sized(3000, 60_000));
     expect([one.attempts.length, two.attempts.length]).toEqual(attempts);
     expect([one.told, two.told]).toEqual([[], []]);
   });
@@ -137,7 +138,7 @@ describe('the backoff resets', () => {
 
   it('when a restarted peer asks to be dialed', async () => {
     const one = await startNode(1);
-    await world.clock.advance(20_000);
+    await world.clock.advance(sized(5000, 20_000));
     // Right after an attempt, so that the next is far away.
     const attempts = one.attempts.length;
     while (one.attempts.length === attempts) await world.clock.advance(1);
@@ -150,7 +151,7 @@ describe('the backoff resets', () => {
 
 it('a dial request from a peer that cannot be reached only resets the backoff', async () => {
   const one = await startNode(1);
-  await world.clock.advance(20_000);
+  await world.clock.advance(sized(5000, 20_000));
   const before = one.attempts.length;
   const knock = await world.clock.until(dialRaw(world.between(1, 2), 1));
   knock.sayHello(helloOf(2, 1));

@@ -1,12 +1,15 @@
 import { createPrivateKey } from 'node:crypto';
 import type { TlsCredentials } from '@streambus/runtime';
-import { createNodeNetwork, createNodeTls, nodeClock, nodeRandom } from '@streambus/runtime/node';
+import { createNodeTls, nodeClock, nodeRandom } from '@streambus/runtime/node';
+import { createMemoryNetwork } from '@streambus/runtime/testing';
 import { createTransport, type Transport, type TransportOptions } from '@streambus/transport';
 import { describe, expect, it } from 'vitest';
 import { ca, connected, notes, startTlsNode } from './tls/tls-node.ts';
 
 const good = ca.issue({ names: ['node-1'] });
-const ports = { clock: nodeClock, random: nodeRandom, network: createNodeNetwork() };
+/** In memory, so that a broken check of addresses reaches no other host. */
+const network = createMemoryNetwork({ clock: nodeClock });
+const ports = { clock: nodeClock, random: nodeRandom, network };
 
 /** Makes a transport of node 1 that is never started. */
 const create = (options: Partial<TransportOptions>, dependencies = { ...ports, tls: createNodeTls() }): Transport =>
@@ -128,7 +131,7 @@ describe('plain TCP', () => {
       const refused = { code: 'TRANSPORT_PLAINTEXT_REFUSED', message: expect.stringContaining(host) };
       expect(refusal(() => create({ listen: { host, port: 0 } }))).toEqual(refused);
       expect(refusal(() => create({ peers: asPeer(host) }))).toEqual(refused);
-      await using node = await startTlsNode({ nodeId: 1, tls: 'none' });
+      await using node = await startTlsNode({ nodeId: 1, tls: 'none', network });
       expect(refusal(() => node.transport.setPeers(asPeer(host)))).toEqual(refused);
       expect(node.transport.metrics().peers).toEqual([]);
     });

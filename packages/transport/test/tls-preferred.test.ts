@@ -1,4 +1,5 @@
 import { createNodeNetwork, createNodeTls, nodeClock } from '@streambus/runtime/node';
+import { createMemoryNetwork } from '@streambus/runtime/testing';
 import { ask, type TransportTlsOptions } from '@streambus/transport';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
 import { describe, expect, it } from 'vitest';
@@ -64,7 +65,8 @@ describe.concurrent('TLS that is preferred', () => {
 
   it('needs the plaintext option beyond loopback', async () => {
     const listen = { host: '0.0.0.0', port: 0 };
-    await expect(startTlsNode({ nodeId: 1, tls: tlsOf(1, 'preferred'), listen })).rejects.toMatchObject({
+    const network = createMemoryNetwork({ clock: nodeClock });
+    await expect(startTlsNode({ nodeId: 1, tls: tlsOf(1, 'preferred'), listen, network })).rejects.toMatchObject({
       code: 'TRANSPORT_PLAINTEXT_REFUSED',
     });
   });

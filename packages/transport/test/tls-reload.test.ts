@@ -5,6 +5,7 @@ import { createManualClock, createMemoryNetwork, createMemoryTls } from '@stream
 import type { Transport } from '@streambus/transport';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
 import { describe, expect, it } from 'vitest';
+import { sized } from './support/size.ts';
 import { TcpProxy } from './tls/tcp-proxy.ts';
 import {
   ca,
@@ -92,10 +93,10 @@ describe.concurrent('reloadCredentials', () => {
   it('drops no connection: what flows both ways meanwhile arrives whole and in order', async () => {
     await using stack = new AsyncDisposableStack();
     const { one, two, proxy } = await startPair(stack);
-    const count = 5000;
+    const count = sized(500, 5000);
     let reloads = 0;
     const reloading = (node: TlsNode) => (sent: number) => {
-      if (sent % 500 < 480) return;
+      if (sent % sized(100, 500) < sized(80, 480)) return;
       node.transport.reloadCredentials(issue(node.id));
       reloads++;
     };

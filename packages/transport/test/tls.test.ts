@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { TransportTlsOptions } from '@streambus/transport';
 import { describe, expect, it } from 'vitest';
+import { isFullSize } from './support/size.ts';
 import { TcpProxy } from './tls/tcp-proxy.ts';
 import {
   beats,
@@ -107,33 +108,34 @@ describe.concurrent('mutual TLS', () => {
     expect(acceptor.received).toEqual(['1: after']);
   });
 
-  it('10 MiB messages both ways arrive as they were; urgent ones overtake them', async () => {
-    await using stack = new AsyncDisposableStack();
-    const one = stack.use(await startTlsNode({ nodeId: 1 }));
-    const two = stack.use(await startTlsNode({ nodeId: 2 }));
-    const arrived = new Map<TlsNode, string[]>([one, two].map((node) => [node, []]));
-    const [sent, ofTwo] = [randomBytes(10 * 1024 * 1024), randomBytes(10 * 1024 * 1024)];
-    for (const [node, expected] of [
-      [one, ofTwo],
-      [two, sent],
-    ] as const) {
-      const log = arrived.get(node) as string[];
-      node.transport.receive(blobs, (_, bytes) => log.push(expected.equals(bytes) ? 'blob' : 'another blob'));
-      node.transport.receive(beats, (_, { beat }) => log.push(`beat ${beat}`));
-      node.transport.setPeers([one.asPeer, two.asPeer]);
-    }
-    await connected(one, two);
-    for (let blob = 0; blob < 3; blob++) {
-      expect(one.transport.send(2, blobs, sent)).toBe('queued');
-      expect(two.transport.send(1, blobs, ofTwo)).toBe('queued');
-    }
-    // Bulk has begun to flow when the beats are sent behind it.
-    await new Promise(setImmediate);
-    one.transport.send(2, beats, { beat: 1 });
-    two.transport.send(1, beats, { beat: 1 });
-    await until('all has arrived', () => [...arrived.values()].every(({ length }) => length === 4));
-    for (const log of arrived.values()) expect(log).toEqual(['beat 1', 'blob', 'blob', 'blob']);
-  });
+  if (isFullSize)
+    it('10 MiB messages both ways arrive as they were; urgent ones overtake them', async () => {
+      await using stack = new AsyncDisposableStack();
+      const one = stack.use(await startTlsNode({ nodeId: 1 }));
+      const two = stack.use(await startTlsNode({ nodeId: 2 }));
+      const arrived = new Map<TlsNode, string[]>([one, two].map((node) => [node, []]));
+      const [sent, ofTwo] = [randomBytes(10 * 1024 * 1024), randomBytes(10 * 1024 * 1024)];
+      for (const [node, expected] of [
+        [one, ofTwo],
+        [two, sent],
+      ] as const) {
+        const log = arrived.get(node) as string[];
+        node.transport.receive(blobs, (_, bytes) => log.push(expected.equals(bytes) ? 'blob' : 'another blob'));
+        node.transport.receive(beats, (_, { beat }) => log.push(`beat ${beat}`));
+        node.transport.setPeers([one.asPeer, two.asPeer]);
+      }
+      await connected(one, two);
+      for (let blob = 0; blob < 3; blob++) {
+        expect(one.transport.send(2, blobs, sent)).toBe('queued');
+        expect(two.transport.send(1, blobs, ofTwo)).toBe('queued');
+      }
+      // Bulk has begun to flow when the beats are sent behind it.
+      await new Promise(setImmediate);
+      one.transport.send(2, beats, { beat: 1 });
+      two.transport.send(1, beats, { beat: 1 });
+      await until('all has arrived', () => [...arrived.values()].every(({ length }) => length === 4));
+      for (const log of arrived.values()) expect(log).toEqual(['beat 1', 'blob', 'blob', 'blob']);
+    });
 });
 
 /** A process that says that it is this node, and has the certificate of that one. */

@@ -13,6 +13,7 @@ import {
   nextChunk,
   plain,
 } from '../../test/support/frame-bytes.ts';
+import { sized } from '../../test/support/size.ts';
 import { frameKind, maxChunkBytes } from './frame.ts';
 import { FrameReader, type FrameReaderOptions } from './frame-reader.ts';
 import { ProtocolViolation } from './protocol-violation.ts';
@@ -73,7 +74,7 @@ describe('what was sent comes out', () => {
         expect(plain(recorder.events)).toEqual(expected);
         expect(reader.messageFrameBytes).toBe(messageFrameBytes);
       }),
-      { numRuns: 500 },
+      { numRuns: sized(150, 500) },
     );
   });
 

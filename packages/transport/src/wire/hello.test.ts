@@ -5,8 +5,13 @@ import { refusalReasons } from '../api/reasons.ts';
 import { decodeHandshake, encodeHello, encodeRefusal, type Handshake, type Hello, protocolVersion } from './hello.ts';
 import { ProtocolViolation } from './protocol-violation.ts';
 
+/** With one to four bytes. The built-in units for Unicode take a second to set up. */
+const aCharacter = fc
+  .oneof(...[0x7f, 0x7ff, 0xffff, 0x10_ffff].map((max) => fc.nat(max)))
+  .map((code) => String.fromCodePoint(code));
+
 const aText = (minBytes: number, maxBytes: number): fc.Arbitrary<string> =>
-  fc.string({ unit: 'binary', minLength: minBytes, maxLength: maxBytes }).filter((text) => {
+  fc.string({ unit: aCharacter, minLength: minBytes, maxLength: maxBytes }).filter((text) => {
     const { length } = new TextEncoder().encode(text);
     return length >= minBytes && length <= maxBytes && text.isWellFormed();
   });

@@ -53,7 +53,7 @@ export function frame(kind: number, channel: number, payload: Uint8Array): Uint8
 
 /** The same events, their bytes in arrays of one type: a buffer of Node's is another one than an equal array to who compares. */
 export function plain(events: readonly FrameEvent[]): readonly FrameEvent[] {
-  return events.map((event) => ('bytes' in event ? { ...event, bytes: Uint8Array.from(event.bytes) } : event));
+  return events.map((event) => ('bytes' in event ? { ...event, bytes: new Uint8Array(event.bytes) } : event));
 }
 
 /** Only the header: of a frame whose payload is still to come. */
@@ -88,12 +88,14 @@ export function goodbye(reasonCode: number): Uint8Array {
 }
 
 export function concat(pieces: readonly Uint8Array[]): Uint8Array {
-  return Uint8Array.from(Buffer.concat(pieces));
+  return new Uint8Array(Buffer.concat(pieces));
 }
 
 /** Bytes that tell where they belong. */
 export function bytesFrom(first: number, length: number): Uint8Array {
-  return Uint8Array.from({ length }, (_, at) => (first + at) & 0xff);
+  const bytes = new Uint8Array(length);
+  for (let at = 0; at < length; at++) bytes[at] = first + at;
+  return bytes;
 }
 
 /** What the frames say. */

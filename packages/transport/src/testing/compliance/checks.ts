@@ -15,6 +15,7 @@ export function checkEqual(actual: unknown, expected: unknown, what: string): vo
 }
 
 export function checkBytes(actual: Uint8Array | undefined, expected: Uint8Array, what: string): void {
+  if (actual instanceof Uint8Array && Buffer.compare(actual, expected) === 0) return;
   const differsAt = expected.findIndex((byte, at) => byte !== actual?.[at]);
   if (actual?.length === expected.length && differsAt < 0) return;
   throw new ComplianceError(
