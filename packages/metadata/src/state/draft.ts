@@ -122,7 +122,6 @@ export class Draft {
   removeBroker(brokerId: number): void {
     this.#touchedBrokers.add(brokerId);
     this.#brokers = this.#brokers.delete(brokerId);
-    this.#loads.delete(brokerId);
   }
 
   putTopicConfigs(name: string, configs: ConfigValues): void {
@@ -224,6 +223,8 @@ export class Draft {
     let loads = this.#base.brokerLoads;
     for (const brokerId of this.#touchedBrokers) if (!this.#brokers.has(brokerId)) loads = loads.delete(brokerId);
     for (const [brokerId, load] of this.#loads) {
+      // The empty load of a removed broker is kept until here, because the same batch may register it again.
+      if (!this.#brokers.has(brokerId) && sameLoad(noLoad, load)) continue;
       assert(this.#brokers.has(brokerId), () => `broker ${brokerId}, which holds replicas, is registered`);
       if (!sameLoad(loads.get(brokerId), load)) loads = loads.set(brokerId, load);
     }

@@ -2,7 +2,7 @@ import { assert, type Clock, mapInTurns } from '@streambus/runtime';
 import type { SingleCommand } from '../commands/commands.ts';
 import type { Refusal, SingleResult } from '../commands/results.ts';
 import type { MetadataState } from '../state/state.ts';
-import { applyCommand } from '../state-machine/apply-command.ts';
+import { tryCommand } from '../state-machine/settings-check.ts';
 import type { CallOptions, MetadataStore } from './store.ts';
 
 /** A log entry is applied within one turn of the event loop on every broker. */
@@ -49,42 +49,41 @@ export async function answersToEach(
   commands: readonly SingleCommand[],
   call: CallOptions = {},
 ): Promise<readonly AnswerToOne[]> {
-  const results = new Map<SingleCommand, AnswerToOne>();
-  const refuse = (command: SingleCommand, refusal: Refusal): void => {
-    results.set(command, { status: 'refused', refusal });
-  };
+  // By position, because the same object may occur twice.
+  const results = new Map<number, AnswerToOne>();
+  const numbered = commands.map((command, position) => ({ command, position }));
   for (let at = 0; at < commands.length; at += maxCommandsPerEntry) {
-    let left = commands.slice(at, at + maxCommandsPerEntry);
+    let left = numbered.slice(at, at + maxCommandsPerEntry);
+    const record = (indexInBatch: number, result: AnswerToOne): void => {
+      const entry = left[indexInBatch];
+      if (entry !== undefined) results.set(entry.position, result);
+    };
     while (left.length > 0) {
-      const outcome = await store.submit({ kind: 'batch', commands: left }, call);
+      const outcome = await store.submit({ kind: 'batch', commands: left.map(({ command }) => command) }, call);
       if (outcome.status === 'applied') {
-        for (const [index, result] of outcome.result.results.entries()) {
-          const command = left[index];
-          if (command !== undefined) results.set(command, { status: 'applied', result });
-        }
+        for (const [index, result] of outcome.result.results.entries()) record(index, { status: 'applied', result });
         break;
       }
       const { commandIndex, ...refusal } = outcome.refusal;
-      const refused = left[commandIndex ?? 0];
-      if (refused !== undefined) refuse(refused, refusal);
+      record(commandIndex ?? 0, { status: 'refused', refusal });
       // Find all other commands that would be refused now, so that the rest needs one more log entry and not one for
       // each of them.
       const state = await store.read({ ...call, barrier: true });
-      await mapInTurns(clock, left, (command) => {
-        const found = results.has(command) ? undefined : refusalOf(state, command);
-        if (found !== undefined) refuse(command, found);
+      await mapInTurns(clock, left, ({ command, position }) => {
+        const found = results.has(position) ? undefined : refusalOf(state, command);
+        if (found !== undefined) results.set(position, { status: 'refused', refusal: found });
       });
-      left = left.filter((command) => !results.has(command));
+      left = left.filter(({ position }) => !results.has(position));
     }
   }
-  return commands.map((command) => {
-    const result = results.get(command);
+  return commands.map((command, position) => {
+    const result = results.get(position);
     assert(result !== undefined, () => `the ${command.kind} that was submitted has a result`);
     return result;
   });
 }
 
 function refusalOf(state: MetadataState, command: SingleCommand): Refusal | undefined {
-  const { answer } = applyCommand(state, command);
+  const answer = tryCommand(state, command);
   return answer.status === 'refused' ? answer.refusal : undefined;
 }
