@@ -1,15 +1,20 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   applyCommand,
   type CommandKind,
   type CommandOf,
+  type ConfigChange,
   checkState,
   emptyState,
   type MetadataCommand,
   type MetadataState,
+  metadataFeature,
   type Partition,
   type Refusal,
+  type RefusalCode,
   type ResultOf,
   type SingleCommand,
+  supportedFeatures,
   type Topic,
 } from '@streambus/metadata';
 import { expect } from 'vitest';
@@ -85,4 +90,35 @@ export function withIsr(
   const members = isr.map((brokerId) => ({ brokerId }));
   const { partitionEpoch } = partitionOf(state, name, index);
   return { kind: 'changePartition', name, partition: index, partitionEpoch, isr: members };
+}
+
+export function codeOf(state: MetadataState, command: MetadataCommand): RefusalCode | 'applied' {
+  const { answer } = applyCommand(state, command);
+  return answer.status === 'applied' ? 'applied' : answer.refusal.code;
+}
+
+export function raiseTo(level: number): CommandOf<'setFeatureLevel'> {
+  return { kind: 'setFeatureLevel', name: metadataFeature, level };
+}
+
+/** Active brokers of this version, with ids from 1, at version 1 of the metadata. */
+export function atLevel(level: number, brokerCount = 3): MetadataState {
+  const commands = Array.from({ length: brokerCount }, (_, index): SingleCommand[] => [
+    { kind: 'registerBroker', ...identity(index + 1), endpoints, supportedFeatures },
+    { kind: 'unfenceBroker', ...identity(index + 1) },
+  ]);
+  return run(emptyState(), { kind: 'batch', commands: [raiseTo(level), ...commands.flat()] });
+}
+
+export function setting(key: string, value: string): ConfigChange {
+  return { operation: 'set', key, value };
+}
+
+export function configure(name: string, key: string, value: string): CommandOf<'configureTopic'> {
+  return { kind: 'configureTopic', name, changes: [setting(key, value)] };
+}
+
+/** Ten times as quick as `toEqual` while nothing is wrong. */
+export function expectSame(found: unknown, wanted: unknown, after: MetadataCommand): void {
+  if (!isDeepStrictEqual(found, wanted)) expect(found, `after ${JSON.stringify(after)}`).toStrictEqual(wanted);
 }

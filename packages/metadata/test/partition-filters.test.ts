@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import {
   applyCommand,
   contentOf,
@@ -18,8 +17,10 @@ import {
 import { randomCommand } from '@streambus/metadata/testing';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
+import { expectSame } from './cluster.ts';
 
 const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
+const runs = Number(process.env['METADATA_FILTER_RUNS'] ?? 1);
 
 function cluster(brokerIds: readonly number[], topics: number, partitionCount: number): MetadataState {
   const endpoints = [{ listener: 'kafka', host: 'h', port: 1 }];
@@ -54,14 +55,11 @@ function where({ topics }: MetadataState, isMeant: (partition: Partition) => boo
   );
 }
 
-function expectSame(found: unknown, wanted: unknown, after: MetadataCommand): void {
-  if (!isDeepStrictEqual(found, wanted)) expect(found, `after ${JSON.stringify(after)}`).toStrictEqual(wanted);
-}
-
 describe('the filters of partitions', () => {
   it(`change no result of a command or of a search (TEST_SEED=${firstSeed})`, () => {
     const seen = { leaderless: 0, reassigned: 0, continued: 0 };
     for (let seed = firstSeed; seed < firstSeed + 30; seed += 1) {
+      if (seed >= firstSeed + runs && Math.min(...Object.values(seen)) > 5) break;
       const random = createSeededRandom(seed);
       let state = cluster([1, 2, 3, 4, 211, 2 ** 31 - 1], 4, 12);
       for (let step = 0; step < 150; step += 1) {

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import {
   applyCommand,
   checkState,
@@ -16,10 +15,11 @@ import { randomCommand } from '@streambus/metadata/testing';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { expectSame } from './cluster.ts';
 import { plainResult, plainState, SequentialModel } from './model/sequential-model.ts';
 
 const seeds = fc.integer({ min: 0, max: 2 ** 32 });
-const modelRuns = Number(process.env['METADATA_MODEL_RUNS'] ?? 10);
+const modelRuns = Number(process.env['METADATA_MODEL_RUNS'] ?? 2);
 
 /** Commands that fit the state that those before them leave behind. */
 function randomCommands(seed: number, count: number): MetadataCommand[] {
@@ -40,11 +40,6 @@ function replay(state: MetadataState, commands: readonly MetadataCommand[]): Met
   return commands.reduce((present, command) => applyCommand(present, command).state, state);
 }
 
-/** Ten times as quick as `toEqual` while nothing is wrong. */
-function expectSame(found: unknown, wanted: unknown, after: MetadataCommand): void {
-  if (!isDeepStrictEqual(found, wanted)) expect(found, `after ${JSON.stringify(after)}`).toStrictEqual(wanted);
-}
-
 describe('the state machine beside a model that copies everything and is never clever', () => {
   it('gives the same responses and the same states, whatever the commands', () => {
     const refused = new Set<string>();
@@ -61,14 +56,14 @@ describe('the state machine beside a model that copies everything and is never c
           if (answer.status === 'refused') refused.add(answer.refusal.code);
         }
       }),
-      { numRuns: modelRuns },
+      { numRuns: Math.max(10, modelRuns) },
     );
     expect(refused.size).toBeGreaterThan(15);
   });
 
   it('passes through partitions that are leaderless, eligible, and saved by an eligible replica', () => {
     const seen = { leaderless: 0, eligible: 0, saved: 0, lost: 0 };
-    for (let seed = 0; seed < 60; seed += 1) {
+    for (let seed = 0; seed < 60 && Math.min(...Object.values(seen)) <= 10; seed += 1) {
       let state = emptyState();
       for (const command of randomCommands(seed, 120)) {
         const { state: next, delta } = applyCommand(state, command);

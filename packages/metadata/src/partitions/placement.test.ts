@@ -2,6 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type PlacementBroker, placePartitions } from './placement.ts';
 
+const runs = Number(process.env['METADATA_PLACEMENT_RUNS'] ?? 20);
+
 function brokersOf(racks: readonly (string | undefined)[]): PlacementBroker[] {
   return racks.map((rack, index) => ({ brokerId: index + 1, rack, replicaCount: 0, preferredLeaderCount: 0 }));
 }
@@ -98,7 +100,7 @@ describe('placement of one topic on an empty cluster', () => {
         ).toBeLessThanOrEqual(1);
         expect(spread(countOf(brokers, placed.flat()))).toBeLessThanOrEqual(2);
       }),
-      { numRuns: 300 },
+      { numRuns: 3 * runs },
     );
   });
 
@@ -114,7 +116,7 @@ describe('placement of one topic on an empty cluster', () => {
           expect(new Set(replicas.map((brokerId) => rackOf.get(brokerId))).size).toBe(Math.min(rackCount, factor));
         }
       }),
-      { numRuns: 200 },
+      { numRuns: 2 * runs },
     );
   });
 

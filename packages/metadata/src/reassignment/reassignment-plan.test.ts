@@ -4,6 +4,8 @@ import { type PlacementBroker, placePartitions } from '../partitions/placement.t
 import { planReassignment } from './reassignment-plan.ts';
 import type { PartitionReplicas, ReassignmentBroker } from './replica-layout.ts';
 
+const runs = Number(process.env['METADATA_PLAN_RUNS'] ?? 15);
+
 function brokersOf(
   count: number,
   rackOf: (brokerId: number) => string | undefined = () => undefined,
@@ -98,7 +100,7 @@ describe('spreading evenly', () => {
         }
         expect(planReassignment({ brokers, partitions: after, isSpread: true })).toEqual([]);
       }),
-      { numRuns: 400 },
+      { numRuns: 4 * runs },
     );
   });
 
@@ -136,7 +138,7 @@ describe('spreading evenly', () => {
           expect(movedCount(partitions, plan)).toBeLessThanOrEqual(received.length + topics.length * 2);
         },
       ),
-      { numRuns: 200 },
+      { numRuns: 2 * runs },
     );
   });
 
@@ -154,7 +156,7 @@ describe('spreading evenly', () => {
           for (const { replicas } of after) expect(new Set(replicas.map((brokerId) => brokerId % 3)).size).toBe(3);
         },
       ),
-      { numRuns: 200 },
+      { numRuns: 2 * runs },
     );
   });
 });
@@ -175,7 +177,7 @@ describe('moving everything off brokers', () => {
         expect(carriedOut(partitions, plan).some(({ replicas }) => replicas.includes(1))).toBe(false);
         expect(planReassignment({ brokers, partitions: carriedOut(partitions, plan) })).toEqual([]);
       }),
-      { numRuns: 300 },
+      { numRuns: 3 * runs },
     );
   });
 

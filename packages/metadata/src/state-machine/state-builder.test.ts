@@ -11,6 +11,7 @@ import { findViolation } from './check-state.ts';
 import { createStateBuilder, type StateParts } from './state-builder.ts';
 import { createMetadataStateMachine } from './state-machine.ts';
 
+const runs = Number(process.env['METADATA_BUILDER_RUNS'] ?? 1);
 const seeds = fc.integer({ min: 0, max: 2 ** 32 });
 
 function randomState(seed: number, commands: number): MetadataState {
@@ -85,7 +86,7 @@ describe('a state built of its parts', () => {
         expect(plain(built)).toEqual(plain(state));
         expect(findViolation(stateFromContent(contentOf(built)))).toBeUndefined();
       }),
-      { numRuns: 40 },
+      { numRuns: 4 * runs },
     );
   });
 
@@ -180,7 +181,7 @@ describe('a restore', () => {
           expect(heard).toEqual([diffStates(before, after)]);
         }
       }),
-      { numRuns: 30 },
+      { numRuns: 3 * runs },
     );
   });
 

@@ -60,12 +60,11 @@ export interface ModelPartition {
   originalReplicas: number[];
 }
 
-/** Ends a command: nothing of it stays. */
-export class Refused extends Error {
+/** Ends a command: nothing of it stays. It is not an Error, because stack traces are slow. */
+export class Refused {
   readonly code: RefusalCode;
 
   constructor(code: RefusalCode) {
-    super(code);
     this.code = code;
   }
 }

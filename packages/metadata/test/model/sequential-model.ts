@@ -18,7 +18,7 @@ export class SequentialModel {
   #model: Model = emptyModel();
 
   apply(command: MetadataCommand): ModelResult {
-    const draft = structuredClone(this.#model);
+    const draft = copyOf(this.#model);
     const commands = command.kind === 'batch' ? command.commands : [command];
     const context = { takenIds: this.#model.topics.map(({ topicId }) => topicId), createdPartitionCount: 0 };
     const results: ModelResult[] = [];
@@ -37,18 +37,24 @@ export class SequentialModel {
     return { status: 'applied', version: draft.version, result };
   }
 
+  partition(name: string, index: number): ModelPartition {
+    return partitionOf(this.#model, name, index);
+  }
+
   /** All it knows, in the order in which a state has it. */
   plain(): unknown {
-    const model = structuredClone(this.#model);
+    const model = this.#model;
     const { version, nextProducerId, brokers, topics, clusterConfigs, resourceConfigs, featureLevels } = model;
-    brokers.sort((one, other) => one.brokerId - other.brokerId);
-    topics.sort((one, other) => (one.name < other.name ? -1 : 1));
     return {
       version,
       nextProducerId,
       ...plainSecurity(model),
-      brokers: brokers.map((broker) => ({ ...broker, configs: entriesOf(broker.configs) })),
-      topics: topics.map((topic) => ({ ...topic, configs: entriesOf(topic.configs) })),
+      brokers: brokers
+        .toSorted((one, other) => one.brokerId - other.brokerId)
+        .map((broker) => ({ ...broker, configs: entriesOf(broker.configs) })),
+      topics: topics
+        .toSorted((one, other) => (one.name < other.name ? -1 : 1))
+        .map((topic) => ({ ...topic, configs: entriesOf(topic.configs) })),
       clusterConfigs: entriesOf(clusterConfigs),
       resourceConfigs: Object.values(resourceConfigs).map((byName) =>
         entriesOf(byName).map(([name, configs]) => [name, entriesOf(configs)]),
@@ -86,7 +92,7 @@ export function plainResult(result: CommandAnswer): ModelResult {
 }
 
 function applySingle(model: Model, command: SingleCommand, context: BatchContext): ModelResult {
-  const before = structuredClone(model);
+  const before = copyOf(model);
   const verdicts: Verdicts = { unclean: new Set(), released: new Map(), lost: new Map() };
   const told = perform(model, command, verdicts, context);
   settleAll(model, before, verdicts);
@@ -138,4 +144,16 @@ function leaderMoves(model: Model, before: Model): ModelResult {
 
 function entriesOf<Value>(record: Readonly<Record<string, Value>>): [string, Value][] {
   return Object.entries(record).sort(([one], [other]) => (one < other ? -1 : 1));
+}
+
+/** Copies what commands change in place, many times faster than `structuredClone`. */
+function copyOf(model: Model): Model {
+  return {
+    ...model,
+    brokers: model.brokers.map((broker) => ({ ...broker })),
+    topics: model.topics.map((topic) => ({ ...topic, partitions: topic.partitions.map((each) => ({ ...each })) })),
+    resourceConfigs: { ...model.resourceConfigs },
+    featureLevels: { ...model.featureLevels },
+    delegationTokens: [...model.delegationTokens],
+  };
 }

@@ -1,0 +1,2 @@
+process.env['METADATA_PLAN_RUNS'] ??= '100';
+await import('./reassignment-plan.test.ts');

@@ -1,0 +1,2 @@
+process.env['METADATA_BUILDER_RUNS'] ??= '10';
+await import('./state-builder.test.ts');
