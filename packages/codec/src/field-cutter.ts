@@ -59,9 +59,9 @@ export class FieldCutter {
     if (this.#begunBytes > 0) throw this.#malformed(`it ends ${this.#begunBytes} bytes after a field has begun`);
   }
 
-  /** Copied, because a view would keep the whole buffer in memory. */
+  /** Copies the piece, because the caller may reuse its memory. `slice` would not copy a Buffer. */
   #keep(piece: Uint8Array): void {
-    this.#begun.push(piece.slice());
+    this.#begun.push(new Uint8Array(piece));
     this.#begunBytes += piece.length;
   }
 

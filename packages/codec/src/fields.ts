@@ -25,6 +25,7 @@ export function present<Value>(value: Value | null | undefined, what: string): V
 
 /** Converts between the members of an enum and their encoded numbers. */
 export interface EnumTable<Member extends string> {
+  /** @throws CodecError `CODEC_NOT_ENCODABLE` */
   encode(member: Member): number;
   /** @throws CodecError `CODEC_VALUE_INVALID` */
   decode(value: number): Member;
@@ -33,7 +34,14 @@ export interface EnumTable<Member extends string> {
 /** Creates an {@link EnumTable}. The members are in the order of their numbers, from 0. */
 export function enumTable<Member extends string>(what: string, members: readonly Member[]): EnumTable<Member> {
   return {
-    encode: (member) => members.indexOf(member),
+    encode(member) {
+      const value = members.indexOf(member);
+      if (value >= 0) return value;
+      throw new CodecError(
+        'CODEC_NOT_ENCODABLE',
+        `${what} is ${JSON.stringify(member)}; it must be one of ${members.join(', ')}`,
+      );
+    },
     decode(value) {
       const member = members[value];
       if (member !== undefined) return member;

@@ -1,4 +1,12 @@
-import type { CommandAnswer, LeaderStatus, Proposer, ProposerCallOptions } from '@streambus/metadata';
+import {
+  type CommandAnswer,
+  type LeaderStatus,
+  latestMetadataLevel,
+  type MetadataCommand,
+  metadataFeature,
+  type Proposer,
+  type ProposerCallOptions,
+} from '@streambus/metadata';
 import { assert, checkArgument, is } from '@streambus/runtime';
 import { CodecError } from './errors.ts';
 import { decodeMetadataAnswer } from './metadata-answers.ts';
@@ -51,6 +59,7 @@ export function createMetadataProposer(log: ReplicatedLog): Proposer {
   };
   return {
     async prepare(command, options) {
+      requireKnownLevel(command);
       const proposal = await prepare(encodeMetadataCommand(command), options);
       return {
         submit: async (attempt) => decodeResult(await proposal.submit(attempt)),
@@ -90,6 +99,17 @@ function prepareInSession(log: ReplicatedLog): NonNullable<ReplicatedLog['prepar
     const proposal = (await current.catch(forget)).prepare(data);
     return { submit: (options) => proposal.submit(options).catch(forget), abandon: () => proposal.abandon() };
   };
+}
+
+/** A replica stops at an entry with a level that it does not know, before its state machine can refuse the command. */
+function requireKnownLevel(command: MetadataCommand): void {
+  for (const each of command.kind === 'batch' ? command.commands : [command]) {
+    if (each.kind !== 'setFeatureLevel' || each.name !== metadataFeature || each.level <= latestMetadataLevel) continue;
+    throw new CodecError(
+      'CODEC_NOT_ENCODABLE',
+      `metadata level is ${each.level}; it must be at most ${latestMetadataLevel} in this version`,
+    );
+  }
 }
 
 function decodeResult(bytes: Uint8Array): CommandAnswer {

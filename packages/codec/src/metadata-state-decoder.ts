@@ -91,7 +91,7 @@ export class MetadataStateDecoder {
 
   #addToHead(number: number, whole: Uint8Array): void {
     if (this.#stage !== 'head') throw misplaced(`field ${number}`, this.#stage);
-    this.#head.push(whole.slice());
+    this.#head.push(new Uint8Array(whole));
   }
 
   #endHead(): void {
@@ -120,7 +120,7 @@ export class MetadataStateDecoder {
     if (this.#stage === 'head') this.#endHead();
     else if (this.#stage !== 'access rules') throw misplaced('an ACL, user, quota or token', this.#stage);
     this.#stage = 'access rules';
-    this.#entries.push(whole.slice());
+    this.#entries.push(new Uint8Array(whole));
     if (this.#entries.length >= entriesAtOnce) this.#fileEntries();
   }
 
