@@ -9,12 +9,14 @@ import {
   createMetadataStateMachine,
   createMetadataStore,
   type LeaderStatus,
+  latestMetadataLevel,
   type MetadataCommand,
   type MetadataStateMachine,
+  metadataFeature,
 } from '@streambus/metadata';
 import { defer, StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 
 type NodeFailureCode = 'LOST' | 'NODE_SESSION_EXPIRED' | 'NOT_LEADER';
 
@@ -211,4 +213,78 @@ it('passes a read barrier only when the log has, and fails with it', async () =>
   expect(await Promise.race([passed, 'waiting'])).toBe('waiting');
   barrier.reject(new NodeFailure('NOT_LEADER'));
   await expect(passed).rejects.toMatchObject({ code: 'NOT_LEADER' });
+});
+
+it('asks the log for a new barrier for every read, even while an earlier one is pending', () => {
+  const readBarrier = vi.fn<ReplicatedLog['readBarrier']>(() => new Promise(() => {}));
+  const proposer = createMetadataProposer({ ...createTestLog(), readBarrier });
+  for (const _ of [1, 2]) void proposer.readBarrier({ signal });
+  expect(readBarrier.mock.calls.map(([options]) => options.signal === signal)).toEqual([true, true]);
+});
+
+it.each(['prepare', 'openSession'])(
+  'with %s, each attempt has its own signal and the same proposal',
+  async (method) => {
+    const { prepare: _, ...rest } = createTestLog();
+    const calls: unknown[] = [];
+    const proposal: ReturnType<LogSession['prepare']> = {
+      submit: (options) => Promise.reject(options.signal.reason),
+      abandon: () => calls.push('abandoned'),
+    };
+    const log: ReplicatedLog = {
+      ...rest,
+      async [method](...parameters: { signal: AbortSignal }[]) {
+        calls.push(this === log && parameters.at(-1)?.signal === signal);
+        return { ...proposal, prepare: () => calls.push('in session') && proposal };
+      },
+    };
+    const prepared = await createMetadataProposer(log).prepare(command, { signal });
+    for (const reason of [1, 2])
+      await expect(prepared.submit({ signal: AbortSignal.abort(reason) })).rejects.toBe(reason);
+    prepared.abandon();
+    expect(calls).toEqual(method === 'prepare' ? [true, 'abandoned'] : [true, 'in session', 'abandoned']);
+  },
+);
+
+it('opens a session again after that failed, and keeps it when a proposal of an older session fails', async () => {
+  const { prepare: _, ...log } = createTestLog();
+  vi.spyOn(log, 'openSession').mockRejectedValueOnce(new NodeFailure('NOT_LEADER'));
+  const proposer = createMetadataProposer(log);
+  const prepare = () => proposer.prepare(command, { signal });
+  await expect(prepare()).rejects.toMatchObject({ code: 'NOT_LEADER' });
+  const older = await Promise.all([prepare(), prepare()]);
+  log.expireSessions();
+  for (const proposal of older) {
+    await expect(proposal.submit({ signal })).rejects.toMatchObject({ code: 'NODE_SESSION_EXPIRED' });
+    await prepare();
+  }
+  expect(log.opened.count).toBe(2);
+});
+
+it('reports a new term of the same leader to every listener', () => {
+  const log = createTestLog();
+  const proposer = createMetadataProposer(log);
+  const terms: number[] = [];
+  for (const _ of [1, 2]) proposer.onLeaderChange(({ term }) => terms.push(term));
+  log.setLeader(1, 2);
+  expect(terms).toEqual([2, 2]);
+});
+
+it('does not propose a metadata level that would stop every replica of this version', async () => {
+  const proposer = createMetadataProposer(createTestLog());
+  const raise = { kind: 'setFeatureLevel', name: metadataFeature, level: latestMetadataLevel + 1 } as const;
+  for (const each of [raise, { kind: 'batch', commands: [command, raise] } as const])
+    await expect(proposer.prepare(each, { signal })).rejects.toMatchObject({
+      code: 'CODEC_NOT_ENCODABLE',
+      outcome: 'rejected',
+    });
+  for (const each of [
+    { ...raise, level: latestMetadataLevel },
+    { ...raise, name: 'other' },
+  ])
+    expect(await (await proposer.prepare(each, { signal })).submit({ signal })).toMatchObject({ status: 'applied' });
+});
+
+it('refuses a log that is not a Raft node', () => {
+  expect(() => createMetadataProposer({} as never)).toThrow('a Raft node');
 });

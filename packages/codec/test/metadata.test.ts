@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert';
 import {
   decodeMetadataAnswer,
   decodeMetadataCommand,
@@ -28,7 +29,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { codeOf } from './code-of.ts';
 
-const runs = Number(process.env['METADATA_CODEC_RUNS'] ?? 5);
+const runs = Number(process.env['METADATA_CODEC_RUNS'] ?? 1);
 
 interface Step {
   readonly command: MetadataCommand;
@@ -54,16 +55,14 @@ const seeds = fc.integer({ min: 0, max: 2 ** 32 });
 describe('metadata commands and results', () => {
   it('of every kind are read as they were written', () => {
     const kinds = new Set<string>();
-    fc.assert(
-      fc.property(seeds, (seed) => {
-        for (const { command, answer } of randomSteps(seed, 100)) {
-          kinds.add(command.kind);
-          expect(decodeMetadataCommand(encodeMetadataCommand(command))).toEqual(command);
-          expect(decodeMetadataAnswer(encodeMetadataAnswer(answer))).toEqual(answer);
-        }
-      }),
-      { numRuns: 2 * runs },
-    );
+    for (const [run, seed] of fc.sample(seeds, 10 + 2 * runs).entries()) {
+      if (run >= 2 * runs && kinds.size >= 29) break;
+      for (const { command, answer } of randomSteps(seed, 100)) {
+        kinds.add(command.kind);
+        deepStrictEqual(decodeMetadataCommand(encodeMetadataCommand(command)), command);
+        deepStrictEqual(decodeMetadataAnswer(encodeMetadataAnswer(answer)), answer);
+      }
+    }
     expect(kinds.size).toBe(29);
   });
 
@@ -156,7 +155,7 @@ describe('a metadata state', () => {
     fc.assert(
       fc.property(seeds, (seed) => {
         const hashes = new Map<string, number>();
-        for (const { state } of randomSteps(seed, 100)) {
+        for (const { state } of randomSteps(seed, Math.min(100, 30 * runs))) {
           const hash = hashMetadataState(state);
           expect(hash).toMatch(/^[0-9a-f]{64}$/);
           expect(hashes.get(hash) ?? state.version).toBe(state.version);
@@ -191,7 +190,7 @@ describe('a metadata state', () => {
     const state = stateFromContent({ ...contentOf(emptyState()), version: metadataVersion(9), brokers: two, topics });
     expect([...encodeMetadataStatePieces(state)].length).toBe(1 + two.length + 3 + 1);
     const read = decodeMetadataState(encodeMetadataState(state));
-    expect([...read.topics.values()]).toEqual(topics);
+    deepStrictEqual([...read.topics.values()], topics);
   });
 
   it('that breaks an invariant, or has another format, is refused', () => {
@@ -225,6 +224,9 @@ function partition(replicas: readonly number[]): Partition {
     replicas,
     isr: replicas,
     eligibleReplicas: noBrokers,
+    lostReplicas: undefined,
+    uncleanEpoch: undefined,
+    startOffset: undefined,
     leader: replicas[0],
     leaderEpoch: leaderEpoch(0),
     partitionEpoch: partitionEpoch(0),

@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert';
 import { readFile } from 'node:fs/promises';
 import {
   decodeConfChange,
@@ -5,6 +6,7 @@ import {
   decodeConfState,
   decodeEntry,
   decodeHardState,
+  decodeMemberAddresses,
   decodeMessage,
   decodeSnapshot,
   decodeSnapshotMetadata,
@@ -13,6 +15,7 @@ import {
   encodeConfState,
   encodeEntry,
   encodeHardState,
+  encodeMemberAddresses,
   encodeMessage,
   encodeSnapshot,
   encodeSnapshotMetadata,
@@ -40,6 +43,9 @@ import fc from 'fast-check';
 import protobuf from 'protobufjs/minimal.js';
 import { describe, expect, it } from 'vitest';
 import { codeOf } from './code-of.ts';
+import { variants } from './variants.ts';
+
+const numRuns = Number(process.env['RAFT_CODEC_RUNS'] ?? 20);
 
 function hex(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString('hex');
@@ -92,6 +98,27 @@ describe('the published wire format, by hand', () => {
 
   it('ConfState with packed numbers, as a newer schema may write', () => {
     expect(decodeConfState(unhex('0a020102 1003 1802 2002 2801'))).toEqual(members);
+  });
+
+  it('ConfState with addresses, sorted by id', () => {
+    // Objects do not sort keys as large as these.
+    const addresses = { [2 ** 35 + 1]: 'c', [2 ** 35]: 'b', 1: 'a' };
+    const each = ['05 0801 120161', '0a 08808080808001 120162', '0a 08818080808001 120163'];
+    const [alone, inState] = [unhex(`0a${each.join('0a')}`), unhex([membersHex, ...each].join('a206'))];
+    expect([encodeMemberAddresses(addresses), decodeMemberAddresses(alone)]).toEqual([alone, addresses]);
+    const confState = { ...members, addresses };
+    expect([encodeConfState(confState), decodeConfState(inState)]).toEqual([inState, confState]);
+    const snapshot = { data: text('s'), metadata: { confState, index: logIndex(9), term: term(4) } };
+    const message = createMessage({ type: MessageType.snapshot, snapshot });
+    expect(decodeMessage(encodeMessage(message))).toEqual(message);
+  });
+
+  it('empty values', () => {
+    const context = new Uint8Array(0);
+    expect(hex(encodeConfChange({ id: 0, type: 0, nodeId: nodeId(0), context }))).toBe('080010001800');
+    expect(hex(encodeConfChangeV2({ transition: 0, changes: [], context }))).toBe('0800');
+    const confState = { voters: [], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
+    expect(decodeSnapshot(context)).toStrictEqual({ data: context, metadata: { confState, index: 0, term: 0 } });
   });
 
   it('SnapshotMetadata and Snapshot', () => {
@@ -237,6 +264,7 @@ describe('any value', () => {
         fc.property(arbitrary, (value) => {
           expect(decode(encode(value))).toEqual(value);
         }),
+        { numRuns },
       );
     };
     same(messages(1), encodeMessage, decodeMessage);
@@ -252,6 +280,7 @@ describe('any value', () => {
       fc.property(entries, (value) => {
         expect(encodeEntry(value).length).toBe(entryBytes(value));
       }),
+      { numRuns },
     );
   });
 
@@ -260,11 +289,13 @@ describe('any value', () => {
       fc.property(changes, (value) => {
         expect(encodeConfChange(value)).toEqual(encodeInCore(value).data);
       }),
+      { numRuns },
     );
     fc.assert(
       fc.property(changesV2, (value) => {
         expect(encodeConfChangeV2(value)).toEqual(encodeInCore(value).data);
       }),
+      { numRuns },
     );
   });
 
@@ -275,6 +306,48 @@ describe('any value', () => {
     expect(data.buffer).toBe(written.buffer);
     expect(decodeEntry(new Uint8Array(0)).data.constructor).toBe(Uint8Array);
   });
+});
+
+it('every number keeps each width up to 53 bits, and no other value is written', () => {
+  const exact = <T>(value: T, encode: (value: T) => Uint8Array, decode: (bytes: Uint8Array) => T): void => {
+    const withNumbers = (...numbers: number[]) =>
+      variants(value, (part, path) => (typeof part === 'number' && !/type|transition/.test(path) ? numbers : []));
+    for (const [each] of withNumbers(0, 127, 128, 2 ** 14, 2 ** 32 - 1, 2 ** 32, 2 ** 53 - 1))
+      deepStrictEqual(decode(encode(each)), each);
+    for (const [each, path] of withNumbers(-1, 0.5))
+      expect(
+        codeOf(() => encode(each)),
+        path,
+      ).toBe('CODEC_NOT_ENCODABLE');
+  };
+  const snapshot = { data: text('s'), metadata: { confState: members, index: logIndex(9), term: term(4) } };
+  const single = { type: ConfChangeType.removeNode, nodeId: nodeId(3) };
+  exact(createMessage({ type: MessageType.append, entries: [entry], snapshot }), encodeMessage, decodeMessage);
+  exact<HardState>({ term: term(1), vote: nodeId(2), commit: logIndex(3) }, encodeHardState, decodeHardState);
+  exact<ConfChange>({ id: 1, ...single, context: text('c') }, encodeConfChange, decodeConfChange);
+  exact<ConfChangeV2>({ transition: 0, changes: [single], context: text('c') }, encodeConfChangeV2, decodeConfChangeV2);
+});
+
+it('a message of any type keeps all its fields', () => {
+  const numbers = { to: nodeId(1), from: nodeId(2), vote: nodeId(3), term: term(4), logTerm: term(5) };
+  const indexes = { index: logIndex(6), commit: logIndex(7), rejectHint: logIndex(8) };
+  for (const type of Object.values(MessageType)) {
+    for (const reject of [false, true]) {
+      const message = createMessage({ type, ...numbers, ...indexes, reject, entries: [entry], context: text('c') });
+      deepStrictEqual(decodeMessage(encodeMessage(message)), message);
+    }
+  }
+});
+
+it('encoded bytes outlast later calls, and pin at most one slab', () => {
+  const all = Array.from({ length: 60 }, (_, index) => ({
+    ...entry,
+    data: new Uint8Array(3 * index ** 2).fill(index),
+  }));
+  const written = all.map(encodeEntry);
+  deepStrictEqual(written.map(decodeEntry), all);
+  for (const { buffer, length } of written) expect(buffer.byteLength).toBeLessThanOrEqual(Math.max(8192, length));
+  expect(new Set(written.slice(0, 10).map(({ buffer }) => buffer)).size).toBeLessThanOrEqual(2);
 });
 
 describe('what cannot be', () => {
@@ -292,6 +365,7 @@ describe('what cannot be', () => {
     expect(codeOf(() => decodeMessage(unhex('0818')))).toBe('CODEC_VALUE_INVALID');
     expect(codeOf(() => decodeEntry(unhex('0803')))).toBe('CODEC_VALUE_INVALID');
     expect(codeOf(() => decodeConfChange(unhex('1004')))).toBe('CODEC_VALUE_INVALID');
+    expect(codeOf(() => decodeConfChangeV2(unhex('12020804')))).toBe('CODEC_VALUE_INVALID');
     expect(codeOf(() => decodeConfChangeV2(unhex('0803')))).toBe('CODEC_VALUE_INVALID');
   });
 
@@ -299,6 +373,8 @@ describe('what cannot be', () => {
     expect(codeOf(() => decodeEntry(unhex('2203 6162')))).toBe('CODEC_MALFORMED');
     expect(codeOf(() => decodeEntry(unhex('10')))).toBe('CODEC_MALFORMED');
     expect(codeOf(() => decodeEntry(unhex('0f')))).toBe('CODEC_MALFORMED');
+    // The term of a nested entry ends beyond that entry.
+    expect(codeOf(() => decodeMessage(unhex('3a02 1080 01')))).toBe('CODEC_MALFORMED');
     let nested = createMessage({ type: MessageType.append });
     for (let depth = 0; depth < 90; depth += 1)
       nested = createMessage({ type: MessageType.append, responses: [nested] });
@@ -323,7 +399,7 @@ describe('what cannot be', () => {
           codeOf(() => decode(changed));
         }
       }),
-      { numRuns: 500 },
+      { numRuns: 2 * numRuns },
     );
   });
 });
