@@ -54,6 +54,11 @@ class JobRunner extends TestRunner {
     return import(`${pathToFileURL(path)}?job=${jobCount}`);
   }
 
+  /** Without this method, a test that calls `annotate` fails. */
+  async onTestAnnotate(_test: RunnerTask, annotation: unknown): Promise<unknown> {
+    return annotation;
+  }
+
   override onBeforeRunTask(test: RunnerTask): Promise<void> {
     if (this.failure !== undefined) test.mode = 'skip';
     if (this.setupId !== undefined && test.mode === 'run') stryker.currentTestId = test.id;
