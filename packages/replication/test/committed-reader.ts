@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert';
 import {
   batchCompression,
   batchIsControl,
@@ -95,8 +96,8 @@ export class CommittedReader {
       if (offset < this.nextOffset) continue;
       const sent = this.#sent[offset];
       if (sent?.kind !== 'record') throw new Error(`there was no record at ${offset}`);
-      expect([offset, sent.transaction?.state ?? 'committed']).toEqual([offset, 'committed']);
-      expect([textOf(key), textOf(value)]).toEqual([sent.key, sent.value]);
+      deepStrictEqual([offset, sent.transaction?.state ?? 'committed'], [offset, 'committed']);
+      deepStrictEqual([textOf(key), textOf(value)], [sent.key, sent.value]);
       apply(this.#map, sent);
     }
   }

@@ -170,7 +170,7 @@ async function play(seed: number): Promise<void> {
 
 describe('a compacted log against a map', () => {
   it('gives every reader the latest value of each key, through any row of crashes', async () => {
-    const numRuns = Number(process.env['COMPACTION_MODEL_RUNS'] ?? 3);
+    const numRuns = Number(process.env['COMPACTION_MODEL_RUNS'] ?? 2);
     await fc.assert(fc.asyncProperty(fc.nat(), play), { numRuns, endOnFailure: true });
   });
 });

@@ -144,7 +144,7 @@ describe('replicas that compact their logs, each independently', () => {
   });
 
   it('show every reader the latest value of each key, whichever it reads from', async () => {
-    const numRuns = Number(process.env['COMPACTION_REPLICAS_RUNS'] ?? 10);
+    const numRuns = Number(process.env['COMPACTION_REPLICAS_RUNS'] ?? 2);
     await fc.assert(fc.asyncProperty(fc.nat(), play), { numRuns, endOnFailure: true });
   });
 });

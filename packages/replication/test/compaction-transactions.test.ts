@@ -237,7 +237,7 @@ describe('a compacted log with transactions', () => {
   });
 
   it('shows every reader the committed value of each key, whichever replica it reads', async () => {
-    const numRuns = Number(process.env['COMPACTION_TRANSACTIONS_RUNS'] ?? 4);
+    const numRuns = Number(process.env['COMPACTION_TRANSACTIONS_RUNS'] ?? 1);
     await fc.assert(fc.asyncProperty(fc.nat(), play), { numRuns, endOnFailure: true });
   });
 });

@@ -62,7 +62,9 @@ async function leaderWithEpochs(disk: MemoryDisk, memory: ReplicaMemory) {
   return { ...replicas, leader };
 }
 
-const bits = Array.from({ length: 32 }, (_, bit) => bit);
+/** Set by all-cases.long.test.ts. */
+const runsAllCases = process.env['REPLICATION_ALL_CASES'] === '1';
+const bits = runsAllCases ? Array.from({ length: 32 }, (_, bit) => bit) : [0, 2, 3, 16, 31];
 const epochs = [
   { epoch: 2, startOffset: 0 },
   { epoch: 5, startOffset: 2 },

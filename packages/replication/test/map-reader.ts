@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert';
 import {
   batchCompression,
   batchLastOffset,
@@ -73,7 +74,7 @@ export class MapReader {
     for (const { offset, key, value } of decodeRecords(chunk, at, { ...(codec && { codec }) })) {
       if (offset < this.nextOffset) continue;
       const record = { key: textOf(key) ?? '', value: textOf(value) };
-      expect(record).toEqual(this.#sent[offset]);
+      deepStrictEqual(record, this.#sent[offset]);
       apply(this.#map, record);
     }
     this.nextOffset = batchLastOffset(chunk, at) + 1;

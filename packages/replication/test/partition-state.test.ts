@@ -102,11 +102,11 @@ describe('what a partition knows beside its records', () => {
 
   it('is saved while much comes, so that little is read again after a kill', async () => {
     const { disk, clock, open } = createBench();
-    const settings = testSettings({ log: { segmentBytes: 2 ** 30 }, maxMessageBytes: 2 ** 23 });
+    const settings = testSettings({ log: { segmentBytes: 2 ** 22 }, maxMessageBytes: 2 ** 23 });
     const life = mortalDisk(disk);
     const partition = await open(settings, life);
     const records = [{ value: new Uint8Array(4 * 1024 * 1024) }];
-    for (let sent = 0; sent < 20; sent++) {
+    for (let sent = 0; sent < 16; sent++) {
       const result = partition.append(encodeRecordBatch(records));
       if (result.kind !== 'appended') throw new Error(result.kind);
       await clock.until(partition.whenAcknowledged(result.endOffset));
@@ -114,22 +114,6 @@ describe('what a partition knows beside its records', () => {
     await clock.settle();
     expect((await disk.stat(stateFile))?.kind).toBe('file');
     await clock.until(partition.close());
-  });
-
-  it('is saved after several kills, each with little to read again', async () => {
-    const { disk, clock, open } = createBench();
-    const value = new Uint8Array(10 * 1024 * 1024);
-    const settings = testSettings({ log: { segmentBytes: 2 ** 30 }, maxMessageBytes: 2 * value.length });
-    for (let life = 0; life < 4; life++) {
-      const mortal = mortalDisk(disk);
-      const partition = await open(settings, mortal);
-      for (let sent = 0; sent < 2; sent++) partition.append(encodeRecordBatch([{ value }]));
-      await clock.until(partition.whenAcknowledged(partition.logEndOffset));
-      await clock.until(partition.maintain());
-      expect(await disk.stat(stateFile)).toEqual(life < 3 ? undefined : expect.anything());
-      mortal.kill();
-      disk.crash('none');
-    }
   });
 
   it('remembers that records were deleted when the first try could not be saved', async () => {

@@ -22,6 +22,8 @@ import { describe, expect, it } from 'vitest';
 import { mortalDisk } from './mortal-disk.ts';
 import { testSettings } from './settings.ts';
 
+/** Set by all-cases.long.test.ts. */
+const runsAllCases = process.env['REPLICATION_ALL_CASES'] === '1';
 const compression = createCompression();
 
 async function open(disk: Disk, settings: PartitionSettings = testSettings(), leaderEpoch = 0): Promise<Partition> {
@@ -266,11 +268,10 @@ describe('reading', () => {
         expect(found && { offset: found.offset, timestampMs: found.timestampMs }).toEqual(expected);
       },
     );
-    await fc.assert(property, { numRuns: 60 });
+    await fc.assert(property, { numRuns: runsAllCases ? 200 : 20 });
   });
 });
 
-// Properties take a second or two, and more on a busy machine.
 describe('after a restart', () => {
   it('knows its producers and epochs, whether it was closed or killed', async () => {
     for (const closed of [true, false]) {
@@ -337,7 +338,7 @@ describe('after a restart', () => {
         }
       },
     );
-    await fc.assert(property, { numRuns: 80 });
+    await fc.assert(property, { numRuns: runsAllCases ? 200 : 12 });
   });
 });
 

@@ -23,7 +23,8 @@ async function open(disk: Disk, changes: Partial<PartitionSettings>, leaderEpoch
 }
 
 async function append(partition: Partition, timestamp: number): Promise<void> {
-  const value = String(partition.logEndOffset).padEnd(valueBytes);
+  const value = Buffer.alloc(valueBytes, ' ');
+  value.write(String(partition.logEndOffset));
   const result = partition.append(encodeRecordBatch([{ key: 'same', value, timestamp }]));
   if (result.kind === 'refused') throw new Error(result.message);
   await partition.whenAcknowledged(result.endOffset);
@@ -32,8 +33,8 @@ async function append(partition: Partition, timestamp: number): Promise<void> {
 /** A partition with all records in its active segment. The first 30 are two hours old. */
 async function filled(disk: Disk, changes: Partial<PartitionSettings>): Promise<Partition> {
   const partition = await open(disk, changes);
-  for (let offset = 0; offset < batchCount; offset++)
-    await append(partition, nodeClock.wallTimeMs() - (offset < 30 ? 2 * hourMs : 0));
+  const timestampOf = (offset: number) => nodeClock.wallTimeMs() - (offset < 30 ? 2 * hourMs : 0);
+  await Promise.all(Array.from({ length: batchCount }, (_, offset) => append(partition, timestampOf(offset))));
   return partition;
 }
 
@@ -112,8 +113,9 @@ describe('reclaim frees a part of the active segment', () => {
       let stepsLeft = Number.POSITIVE_INFINITY;
       const crashed = Promise.withResolvers<boolean>();
       const disk = createMemoryDisk({
-        beforeOperation() {
-          if (stepsLeft >= 0) stepsLeft--;
+        beforeOperation({ kind }) {
+          // Only these change what a power failure leaves.
+          if (stepsLeft >= 0 && /^(write|sync)/.test(kind)) stepsLeft--;
           if (stepsLeft >= 0) return undefined;
           crashed.resolve(false);
           return new Promise<void>(() => {});

@@ -266,3 +266,14 @@ it('a follower reports streamed records as safe only once they are synced', asyn
   await clock.advance(10);
   expect(offsets()).toEqual([2, 2, 2]);
 });
+
+it('a former leader does not report the records that it has sent before its own sync', async () => {
+  const bench = await createBench();
+  const { clock, leader } = bench;
+  await clock.until(leader.whenAcknowledged(send(leader, ['synced'])));
+  bench.journal = new Promise(() => {});
+  send(leader, ['sent']);
+  await clock.settle();
+  leader.becomeFollower({ leaderEpoch: 2, leader: 2 });
+  expect([leader.safePosition(2)?.safeEndOffset, leader.nextFetch()]).toEqual([1, undefined]);
+});

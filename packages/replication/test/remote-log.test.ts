@@ -341,3 +341,20 @@ describe('a partition with remote storage', () => {
     expect(await readAll(partition)).toEqual(upTo(40, partition.logStartOffset));
   });
 });
+
+it('a leader that the metadata has replaced removes no records', async () => {
+  const remote = new FakeRemote();
+  await using partition = await open(remote);
+  await write(partition, 20);
+  await remote.copy(partition);
+  remote.moveStart = async () => false;
+  const limits = { neededOffset: 20, maxCopyBytes: 0 };
+  for (const remove of [
+    () => partition.deleteRecordsBefore(7),
+    () => partition.maintain(),
+    () => partition.reclaim?.(limits),
+  ]) {
+    await expect(remove()).rejects.toMatchObject({ code: 'PARTITION_NOT_LEADER' });
+  }
+  expect(partition.logStartOffset).toBe(0);
+});

@@ -14,6 +14,7 @@ import { describe, expect, it } from 'vitest';
 
 const topicId = '00000000-0000-4000-8000-000000000001';
 const rtt = 1;
+const zeros = new Uint8Array(1_000_000);
 
 /** A follower that takes whatever comes. */
 interface FakePartition extends FollowedPartition {
@@ -104,7 +105,7 @@ function createBench(
           snapshotId: { endOffset: -1, epoch: -1 },
           abortedTransactions: null,
           preferredReadReplica: -1,
-          records: bytes > 0 ? new Uint8Array(bytes) : null,
+          records: bytes > 0 ? zeros.subarray(0, bytes) : null,
         };
       }),
     })),

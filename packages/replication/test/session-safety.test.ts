@@ -1,3 +1,4 @@
+import { getEventListeners } from 'node:events';
 import { errorCodes, type FetchRequestInput } from '@streambus/kafka';
 import { createFollowerServer, type FollowerServerOptions } from '@streambus/replication';
 import { defer } from '@streambus/runtime';
@@ -162,6 +163,19 @@ describe('a fetch session', () => {
     await clock.settle();
     first.raise(2);
     expect(await now(response)).toEqual(['0: 0 bytes, 0..2']);
+  });
+
+  it('keeps a high watermark that rises during a read for the next response, and leaves no listener behind', async () => {
+    const { first, clock, controller, ask, now } = setUp();
+    const disk = defer<void>();
+    Object.assign(first, { disk: disk.promise, logEndOffset: 1 });
+    const read = ask({ 0: 0 });
+    await clock.settle();
+    first.raise(1);
+    disk.resolve();
+    await now(read);
+    expect([await clock.until(ask({}, waiting)), clock.monotonicMs()]).toEqual([['0: 0 bytes, 0..1'], 1500]);
+    expect(getEventListeners(controller.signal, 'abort')).toEqual([]);
   });
 
   it('does not miss records that arrive during an empty read', async () => {

@@ -168,6 +168,18 @@ describe('the leader of a stream', () => {
     expect(await receive({ started: [start(0, { handle: 2 })] })).toEqual(['2: 100 bytes, 0..0']);
   });
 
+  it('sends the high watermark also in a later stream, and leaves no timer behind', async () => {
+    const { first, clock, receive, sent, server } = setUp();
+    for (const stream of [1, 2]) {
+      await receive({ stream, started: [start(0)] });
+      first.raise(stream);
+    }
+    expect(await sent(100)).toEqual(['0: 0 bytes, 0..2']);
+    first.raise(3);
+    server.close();
+    expect(clock.pendingTimers).toBe(0);
+  });
+
   it('gives a new stream a new window, and ignores the old stream', async () => {
     const { first, receive } = setUp({ maxStreamedBytes: 100 });
     first.logEndOffset = 1;

@@ -1,4 +1,4 @@
-import { createManualClock } from '@streambus/runtime/testing';
+import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { Acknowledgements } from './acknowledgements.ts';
 
@@ -43,4 +43,37 @@ describe('waits for the high watermark', () => {
     await clock.advance(1000);
     expect(results).toEqual(['b timeout', 'd lost', 'a', 'c', 'e']);
   });
+});
+
+it('waits end as in a sorted array, and share a timer that ends with the last of them', async () => {
+  const seed = Number(process.env['TEST_SEED'] ?? 1);
+  const random = createSeededRandom(seed);
+  const { clock, acknowledgements, results, wait } = setUp();
+  let model: { name: string; endOffset: number; deadlineMs: number }[] = [];
+  const expectEnded = (suffix: string, isOver: (waiter: (typeof model)[number]) => boolean): void => {
+    const ended = model.filter(isOver).sort((one, other) => one.endOffset - other.endOffset);
+    model = model.filter((waiter) => !isOver(waiter));
+    expect(results.splice(0), `seed ${seed}`).toEqual(ended.map(({ name }) => name + suffix));
+    expect(clock.pendingTimers, `seed ${seed}`).toBeLessThanOrEqual(Math.min(model.length, 1));
+  };
+  for (let step = 0; step < 400; step++) {
+    const [choice, offset] = [random.below(14), 1 + random.below(5)];
+    if (choice < 6) {
+      const timeoutMs = choice || Number.POSITIVE_INFINITY;
+      wait(`${step}`, offset, timeoutMs);
+      model.push({ name: `${step}`, endOffset: offset, deadlineMs: clock.monotonicMs() + timeoutMs });
+    } else if (choice === 6) {
+      acknowledgements.resolveUpTo(offset);
+      expectEnded('', ({ endOffset }) => endOffset <= offset);
+    } else if (choice === 7) {
+      acknowledgements.rejectAbove(offset, new Error('lost'));
+      expectEnded(' lost', ({ endOffset }) => endOffset > offset);
+    } else if (choice === 8) {
+      acknowledgements.rejectAll(() => new Error('closed'));
+      expectEnded(' closed', () => true);
+    } else {
+      await clock.advance(1);
+      expectEnded(' timeout', ({ deadlineMs }) => deadlineMs <= clock.monotonicMs());
+    }
+  }
 });

@@ -324,3 +324,166 @@ describe('leaving the ISR', () => {
     expect(proposalIn(state.tick(1001)).leaving).toEqual([2, 3]);
   });
 });
+
+describe('the progress of a follower', () => {
+  const progressOf = (state: LeaderState, id: number) => [...state.followers()].find(({ brokerId }) => brokerId === id);
+
+  it('is ignored from an earlier process than the registered one, and from a broker without a replica', () => {
+    const state = leader({ isr: [1, 2] });
+    state.advanced(110, 110, 1);
+    expect([fetched(state, 2, 110, 1, 9), fetched(state, 4, 110), fetched(state, 1, 110)]).toEqual([[], [], []]);
+    expect(progressOf(state, 2)).toMatchObject({ brokerEpoch: -1, endOffset: -1, logStartOffset: -1 });
+    expect([1, 2, 4].map((id) => state.isReplica(id))).toEqual([false, true, false]);
+  });
+
+  it('counts if the metadata lacks the broker, but does not add it to the ISR', () => {
+    const state = leader({ isr: [1, 2] }, { brokers: { find: () => undefined } });
+    state.advanced(110, 110, 1);
+    expect([fetched(state, 2, 105, 1, 0), fetched(state, 3, 110)]).toEqual([[raised(105)], []]);
+    expect(proposalIn(state.tick(2000)).isr).toStrictEqual([{ brokerId: 1 }]);
+  });
+
+  it('counts with its latest report, even if that is lower', () => {
+    const state = leader();
+    state.advanced(110, 110, 1);
+    for (const endOffset of [110, 95]) fetched(state, 2, endOffset);
+    expect(fetched(state, 3, 110)).toEqual([raised(95)]);
+  });
+
+  it('shows when it was caught up, as in the example of noteFetch, and a new process inherits nothing', () => {
+    const state = leader();
+    const rows = [
+      [100, 80, 10],
+      [120, 90, 10],
+      [120, 100, 10],
+      [140, 120, 10],
+      [140, 140, 10],
+      [140, 130, 10],
+      [140, 130, 11],
+    ] as const;
+    const caughtUpMs = rows.map(([leaderEnd, endOffset, brokerEpoch], index) => {
+      state.advanced(100, leaderEnd, index + 1);
+      fetched(state, 2, endOffset, index + 1, brokerEpoch);
+      expect(progressOf(state, 2)).toMatchObject({ lastFetchMs: index + 1, leaderEndOffsetAtLastFetch: leaderEnd });
+      state.advanced(100, leaderEnd, index + 1.5);
+      return progressOf(state, 2)?.lastCaughtUpMs;
+    });
+    expect(caughtUpMs).toEqual([0, 0, 1, 3, 5, 5, Number.NEGATIVE_INFINITY]);
+  });
+
+  it.each([
+    [
+      {
+        lostReplicas: [
+          { brokerId: 2, partitionEpoch: 20 },
+          { brokerId: 3, partitionEpoch: 21 },
+        ],
+      },
+      [3],
+    ],
+    [{ isr: [1, 3] }, [2]],
+    [{ isr: [1, 3], partitionEpoch: 19 }, []],
+    [{}, []],
+  ])('after the registration %j is forgotten for %j', (changes, brokerIds: number[]) => {
+    const state = leader();
+    for (const id of [2, 3]) fetched(state, id, 0);
+    expect(state.update(registration({ partitionEpoch: 21, ...changes }))).toEqual(
+      brokerIds.length > 0 ? [{ kind: 'forgetFollowers', brokerIds }] : [],
+    );
+    expect([2, 3].filter((id) => progressOf(state, id)?.endOffset === -1)).toEqual(brokerIds);
+  });
+
+  it('is kept if the leader has proposed its removal', () => {
+    const state = leader();
+    fetched(state, 2, 100);
+    fetched(state, 3, 50);
+    expect(proposalIn(state.tick(2000)).isr).toMatchObject([{ brokerId: 1 }, { brokerId: 2 }]);
+    expect(state.tick(2001)).toEqual([]);
+    expect(state.update(registration({ partitionEpoch: 21, isr: [1] }))).toEqual([
+      { kind: 'forgetFollowers', brokerIds: [2] },
+      { kind: 'reportTooFewInSync' },
+    ]);
+  });
+
+  it('is awaited from a replica that a reassignment adds', () => {
+    const state = leader({ replicas: [1, 2], isr: [1, 2] });
+    fetched(state, 2, 100);
+    state.update(registration({ partitionEpoch: 21 }));
+    expect([state.advanced(100, 100, 1), fetched(state, 3, 100)]).toEqual([[], [raised(100)]]);
+  });
+
+  it('must reach the high watermark for the ISR, and adds no other replica', () => {
+    const state = leader({ isr: [1], minInsyncReplicas: 1 });
+    fetched(state, 3, 50);
+    state.advanced(110, 120, 1);
+    expect([fetched(state, 2, 110), fetched(state, 3, 109)]).toEqual([[], []]);
+    expect(proposalIn(fetched(state, 3, 110))).toMatchObject({ isr: [{ brokerId: 1 }, { brokerId: 3 }], leaving: [] });
+  });
+});
+
+describe('a proposal to add a replica', () => {
+  function proposing() {
+    const state = leader({ isr: [1], minInsyncReplicas: 1 });
+    state.advanced(100, 100, 1);
+    const proposal = proposalIn(fetched(state, 3, 100));
+    expect(state.advanced(110, 110, 1)).toEqual([]);
+    const update = (partitionEpoch: number) =>
+      state.update(registration({ isr: [1], minInsyncReplicas: 1, partitionEpoch }));
+    return { state, proposal, update };
+  }
+
+  it('is not ended by a repeated registration, nor by the response to an earlier proposal', () => {
+    const { state, proposal, update } = proposing();
+    expect(update(20)).toEqual([]);
+    const earlier = { ...proposal, partitionEpoch: 19 };
+    expect(state.onResponse(earlier, { kind: 'rejected' }, 2)).toEqual([]);
+    expect(state.onResponse(earlier, { kind: 'accepted', partitionEpoch: 20, isr: [1, 2] }, 2)).toEqual([]);
+    expect([state.tick(500), state.registration.isr]).toEqual([[], [1]]);
+  });
+
+  it('with an unknown outcome holds nothing back in a later partition epoch', () => {
+    const { state, proposal, update } = proposing();
+    expect(update(21)).toEqual([raised(110)]);
+    state.onResponse(proposal, { kind: 'unknown' }, 2);
+    expect(state.advanced(120, 120, 2)).toEqual([raised(120)]);
+  });
+
+  it.each([
+    ['accepted', 2],
+    ['rejected', 102],
+    ['unknown', 102],
+  ] as const)('that is %s at 2 ms allows the next at %i ms', (kind, nextMs) => {
+    const { state, proposal } = proposing();
+    fetched(state, 2, 110);
+    state.onResponse(proposal, { kind, partitionEpoch: 21, isr: [1, 3] }, 2);
+    expect([2, 101, 102].find((nowMs) => state.tick(nowMs).length > 0)).toBe(nextMs);
+  });
+});
+
+it('awaits the slowest eligible replica, and names only those that lack records', () => {
+  const state = leader(
+    { replicas: [1, 4, 5, 6, 7], isr: [1], minInsyncReplicas: 1, eligibleReplicas: [4, 5, 6] },
+    { epochStartOffset: 110 },
+  );
+  for (const [brokerId, endOffset] of [
+    [4, 95],
+    [5, 97],
+    [6, 100],
+  ] as const)
+    fetched(state, brokerId, endOffset);
+  expect(state.advanced(95, 110, 1)).toEqual([raised(95)]);
+  expect(state.advanced(100, 110, 1)).toEqual([{ kind: 'awaitEligible', brokerIds: [4, 5] }]);
+});
+
+it('applies a new min.insync.replicas within the same partition epoch', () => {
+  const state = leader({ isr: [1, 2] });
+  expect(state.update(registration({ isr: [1, 2], minInsyncReplicas: 3 }))).toEqual([{ kind: 'reportTooFewInSync' }]);
+});
+
+it('waits for no replica outside of a proposal, and ignores a response of another leader epoch', () => {
+  const state = leader({ isr: [1], minInsyncReplicas: 1 });
+  state.advanced(100, 110, 1);
+  const proposal = proposalIn(fetched(state, 3, 110));
+  state.onResponse({ ...proposal, leaderEpoch: 4 }, { kind: 'accepted', partitionEpoch: 21, isr: [1, 2] }, 2);
+  expect(state.advanced(110, 110, 2)).toEqual([raised(110)]);
+});

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EpochReplay, type RememberedEpoch, withoutImpossible } from './epoch-replay.ts';
+import { EpochReplay, type RememberedEpoch, sentEpoch, withoutImpossible } from './epoch-replay.ts';
 import { type EpochStart, LeaderEpochs } from './leader-epochs.ts';
 
 interface Stored {
@@ -58,6 +58,49 @@ describe('leader epochs of stored batches', () => {
     ]);
     expect(withoutImpossible(new LeaderEpochs([{ epoch: 65_536, startOffset: 0 }]), 1)?.latest).toBe(0);
     expect(withoutImpossible(new LeaderEpochs([{ epoch: 4, startOffset: 0 }]), 3)).toBeUndefined();
+  });
+});
+
+describe('contradicting epochs', () => {
+  it.each<[number[], Stored, string]>([
+    [[5, 1, 1], {}, '1@0'],
+    [[5, 5, 1], {}, '5@0'],
+    [[5, 1], {}, '1@0'],
+    [[5, 1, 6], {}, '1@0 6@2'],
+    [[1, 2, 19, 4, 4], {}, '1@0 2@1 3@2 4@3'],
+    [[3, 3, 7, 7, 7, 3, 3], {}, '3@0 7@2'],
+    [[3, 3, 1, 3, 3, 2, 2], {}, '3@0'],
+    [[6, 6, 1], {}, '6@0 9@2'],
+    [[4, 4, 3, 9], {}, '4@0 7@2 9@3'],
+    [[5 - 2 ** 31], {}, '5@0'],
+    [[0, 0], { before: [{ epoch: 1, startOffset: 0 }] }, '1@0'],
+    [[1, 9, 9, 9], { remembered: { epoch: 3, startOffset: 1, endOffset: 3 } }, '1@0 3@1 9@3'],
+    [[7, 7, 3], { remembered: { epoch: 3, startOffset: 2, endOffset: 3 } }, '3@0'],
+  ])('%j with %j become %s', (said, stored, expected) => {
+    expect(replay(said, stored)).toBe(expected);
+  });
+
+  it.each([
+    [0, 0],
+    [1005, 1005],
+    [1006, 2],
+    [2048 + 2, 2],
+    [2048 + 3, 3],
+    [2048 + 5, 5],
+    [2048 + 6, 2],
+    [2048 + 1, 2],
+    [4 - 2 ** 31, 4],
+  ])('from a leader in epoch 5, after epoch 2: %i becomes %i', (said, expected) => {
+    expect(sentEpoch(said, 2, 5)).toBe(expected);
+  });
+
+  it("keep the leader's own epoch, and are never corrected to a negative one", () => {
+    const starts = [
+      { epoch: 3, startOffset: 0 },
+      { epoch: 5000, startOffset: 1 },
+    ];
+    expect(withoutImpossible(new LeaderEpochs(starts), 3)?.starts).toEqual(starts.slice(0, 1));
+    expect([withoutImpossible(new LeaderEpochs(), 3), sentEpoch(5000, -1, 3)]).toEqual([undefined, 0]);
   });
 });
 

@@ -245,7 +245,7 @@ describe('the transactions of a partition', () => {
   it('are what the whole log says, after any row of truncations, restarts and snapshots', async () => {
     const step = fc.tuple(fc.nat(weighted.length - 1), fc.nat(1000));
     const histories = fc.array(step, { maxLength: 80, size: 'max' });
-    const numRuns = Number(process.env['TRANSACTION_MODEL_RUNS'] ?? 40);
+    const numRuns = Number(process.env['TRANSACTION_MODEL_RUNS'] ?? 20);
     await fc.assert(fc.asyncProperty(histories, play), { numRuns });
   });
 });

@@ -1,0 +1,2 @@
+process.env['TRANSACTION_MODEL_RUNS'] ??= '200';
+await import('./transaction-model.test.ts');
