@@ -169,11 +169,12 @@ export class PendingProposals {
     const unclaimed = this.#unclaimed.get(index);
     this.#forgetUnclaimed();
     const older = this.#placed.get(index);
-    if (older !== undefined) this.#reject(older, replaced(index, older.term));
-    if (this.#isBeyondEnd(index, term)) {
+    // The response of a former leader can arrive after that of its successor.
+    if (this.#isBeyondEnd(index, term) || term < (older?.term ?? 0)) {
       this.#reject(proposal, replaced(index, term));
       return;
     }
+    if (older !== undefined) this.#replace(index, older);
     this.#placed.set(index, proposal);
     if (unclaimed !== undefined) this.onApplied(unclaimed.entry, unclaimed.answer);
     else if (index <= this.#passedIndex) this.#pass(index, proposal);
@@ -341,6 +342,7 @@ export class PendingProposals {
 
   #forget(proposal: PendingProposal): void {
     this.#bytes -= proposal.data.length;
+    assert(this.#bytes >= 0, 'a proposal has ended twice');
     proposal.forgetSignal?.();
   }
 }

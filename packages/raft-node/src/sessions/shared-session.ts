@@ -92,6 +92,9 @@ class SharedProposal implements SessionProposal {
   #proposal: SessionProposal;
   /** Set once the proposal's outcome can no longer be determined. */
   #lost: RaftNodeError | undefined;
+  /** The session refuses a finished proposal as expired, which must not make it move. */
+  #result: Uint8Array | undefined;
+  #attemptsInFlight = 0;
 
   constructor(shared: SharedSession, data: Uint8Array, session: Session) {
     this.#shared = shared;
@@ -105,23 +108,43 @@ class SharedProposal implements SessionProposal {
   }
 
   async submit(options: CallOptions = {}): Promise<Uint8Array> {
+    if (this.#result !== undefined) return this.#result;
     if (this.#lost !== undefined) throw this.#lost;
+    const [session, proposal] = [this.#session, this.#proposal];
     try {
-      return await this.#proposal.submit(options);
+      return await this.#attempt(options);
     } catch (error) {
       if (!(error instanceof RaftNodeError) || error.code !== 'RAFT_NODE_SESSION_EXPIRED') throw error;
-      this.#shared.forget(this.#session);
+      this.#shared.forget(session);
+      if (this.#result !== undefined) return this.#result;
       if (error.outcome === 'unknown') {
         this.#lost = error;
         throw error;
       }
     }
-    this.#session = await this.#shared.get(options);
-    this.#proposal = this.#session.prepare(this.#data);
-    return this.#proposal.submit(options);
+    const next = await this.#shared.get(options);
+    // A concurrent call may have moved it already. With a second number it would be applied twice.
+    if (this.#proposal === proposal) {
+      this.#proposal = next.prepare(this.#data);
+      this.#session = next;
+    }
+    return this.#attempt(options);
   }
 
   abandon(): void {
     this.#proposal.abandon();
+    if (this.#attemptsInFlight === 0) return;
+    const message = `proposal ${this.sequence} was abandoned while an attempt was in progress`;
+    this.#lost = new RaftNodeError('RAFT_NODE_SESSION_EXPIRED', message, { outcome: 'unknown' });
+  }
+
+  async #attempt(options: CallOptions): Promise<Uint8Array> {
+    this.#attemptsInFlight++;
+    try {
+      this.#result = await this.#proposal.submit(options);
+      return this.#result;
+    } finally {
+      this.#attemptsInFlight--;
+    }
   }
 }
