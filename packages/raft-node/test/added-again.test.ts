@@ -1,8 +1,10 @@
 import { startTestCluster } from '@streambus/raft-node/testing';
 import { expect, it } from 'vitest';
 import { createJournal, encode } from './journal.ts';
+import { expectWarnings } from './warnings.ts';
 
 it('a node that loses its disk a second time is refused, also by peers that were restarted', async () => {
+  expectWarnings('SB_RAFT_NODE_FAILED');
   await using cluster = await startTestCluster(createJournal);
   const { clock } = cluster;
   await cluster.kill(1);

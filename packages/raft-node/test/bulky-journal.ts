@@ -28,6 +28,7 @@ export function createBulkyJournal(bulkBytes: number): BulkyJournal {
       entries.push(decode(data));
       return encode(String(entries.length));
     },
+    hasImmutableSnapshots: true,
     snapshot: () => pieces(entries.slice(), bulkBytes),
     restore() {
       throw new Error('a snapshot came in one piece, and it is taken in many');

@@ -3,7 +3,9 @@ import { replaceFile } from '@streambus/runtime';
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { takeImage } from './disk-image.ts';
+import { sized } from './effort.ts';
 import { createJournal, decode, encode } from './journal.ts';
+import { expectWarnings } from './warnings.ts';
 
 describe('a cluster of three', () => {
   it('elects a leader in less than half a second, and stays with it', async () => {
@@ -11,7 +13,7 @@ describe('a cluster of three', () => {
     expect(cluster.clock.monotonicMs()).toBeLessThan(500);
     const leader = await cluster.leader();
     const { term } = cluster.member(leader).node.status();
-    await cluster.clock.advance(60_000);
+    await cluster.clock.advance(sized(10_000, 60_000));
     for (const { node } of cluster.living) expect(node.status()).toMatchObject({ leader, term });
   });
 
@@ -311,6 +313,7 @@ describe('a leader whose disk stalls', () => {
 
 describe('a node that lost its disk', () => {
   it('is refused by peers that knew it, reports that, and does not vote', async () => {
+    expectWarnings('SB_RAFT_NODE_FAILED');
     await using cluster = await startTestCluster(createJournal);
     const leader = await cluster.leader();
     const [wiped, other] = cluster.living.map(({ id }) => id).filter((id) => id !== leader) as [number, number];
@@ -332,6 +335,7 @@ describe('a node that lost its disk', () => {
   });
 
   it('or has an older copy of it reports that, and the others continue', async () => {
+    expectWarnings('SB_RAFT_NODE_FAILED');
     await using cluster = await startTestCluster(createJournal);
     const leader = await cluster.leader();
     const restored = leader === 1 ? 2 : 1;
@@ -354,6 +358,7 @@ describe('a node that lost its disk', () => {
   });
 
   it('is still recognized after its peers restart', async () => {
+    expectWarnings('SB_RAFT_NODE_FAILED');
     await using cluster = await startTestCluster(createJournal);
     await cluster.kill(1);
     await cluster.kill(2);
@@ -365,6 +370,7 @@ describe('a node that lost its disk', () => {
   });
 
   it('is refused after a restart too, though a peer that did not know it has let it in', async () => {
+    expectWarnings('SB_RAFT_NODE_FAILED');
     await using cluster = await startTestCluster(createJournal);
     for (const id of [1, 2, 3]) await cluster.kill(id);
     // As if it had not met any of the others yet.

@@ -1,7 +1,9 @@
 import type { RaftNodeEvent } from '@streambus/raft-node';
 import { startTestCluster, type TestCluster, type TestMember } from '@streambus/raft-node/testing';
 import { describe, expect, it } from 'vitest';
+import { sized } from './effort.ts';
 import { createJournal, decode, encode, type JournalMachine } from './journal.ts';
+import { expectWarnings } from './warnings.ts';
 
 type Cluster = TestCluster<JournalMachine>;
 type Member = TestMember<JournalMachine>;
@@ -179,7 +181,7 @@ describe('nodes of which most have full disks', () => {
       const { term } = leader.node.status();
       for (const { disk } of members.slice(0, count)) disk.setCapacity(disk.usedBytes + 10);
       const underWay = leader.node.propose(encode('under way')).catch((error: unknown) => error);
-      await cluster.clock.advance(60_000);
+      await cluster.clock.advance(sized(15_000, 60_000));
       expect(await underWay).toMatchObject({ code: 'RAFT_NODE_LOST', outcome: 'unknown' });
       for (const { node, machine } of members) {
         expect(machine.entries).toEqual(['before']);
@@ -202,6 +204,7 @@ describe('nodes of which most have full disks', () => {
 
 describe.each(['write', 'sync'] as const)('a leader whose disk fails in a %s', (operation) => {
   it('hands over before it ends; what it has stays readable, and a restart brings it back', async () => {
+    expectWarnings('SB_RAFT_NODE_FAILED');
     const scene = await threeNodes();
     const { cluster, leader, others, events } = scene;
     await using _ = cluster;

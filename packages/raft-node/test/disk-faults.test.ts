@@ -8,6 +8,7 @@ import {
 } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { createJournal, decode, encode } from './journal.ts';
+import { expectWarnings } from './warnings.ts';
 
 const storage = { folder: '/raft' } as const;
 
@@ -131,6 +132,7 @@ describe('a full disk', () => {
   });
 
   it('leaves the old snapshot, and the next is taken when there is space', async () => {
+    expectWarnings('SB_RAFT_SNAPSHOT_FAILED');
     const disk = createMemoryDisk();
     const test = await startTestNode(createJournal(), { disk, storage, snapshotAfterEntries: 3 });
     disk.failNext({ operation: 'write', code: 'DISK_FULL', pathIncludes: 'snapshot' });
@@ -163,6 +165,7 @@ describe('a disk that fails', () => {
   it.each(['write', 'sync'] as const)(
     'in a %s ends the node: nothing is acknowledged, the outcome is unknown',
     async (operation) => {
+      expectWarnings('SB_RAFT_NODE_FAILED');
       const disk = createMemoryDisk();
       const { node, clock } = await startTestNode(createJournal(), { disk, storage });
       const events: RaftNodeEvent[] = [];

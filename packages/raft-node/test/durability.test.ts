@@ -3,10 +3,12 @@ import { createMortalDisk, type MortalDisk } from '@streambus/raft-node/testing'
 import {
   createManualClock,
   createMemoryDisk,
+  createRecordingLogger,
   createSeededRandom,
   type DiskLoss,
   type ManualClock,
   type MemoryDisk,
+  type RecordingLogger,
   type SeededRandom,
 } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
@@ -27,6 +29,7 @@ interface Life {
   readonly clock: ManualClock;
   readonly journal: JournalMachine;
   readonly disk: MortalDisk;
+  readonly logger: RecordingLogger;
 }
 
 /** Kills are frequent, so that a power failure often finds the unsynced changes of several processes. */
@@ -49,6 +52,8 @@ class Ordeal {
   #lastTerm = 0;
   crashes = 0;
   repeats = 0;
+  /** Warnings of nodes that had not crashed yet. Afterwards they report that their disk is gone. */
+  readonly warnings: string[] = [];
 
   constructor(seed: number) {
     this.#random = createSeededRandom(seed);
@@ -104,6 +109,7 @@ class Ordeal {
   async #begin(): Promise<boolean> {
     const clock = createManualClock();
     const disk = createMortalDisk(this.#disk);
+    const logger = createRecordingLogger();
     const journal = createJournal();
     const node = createRaftNode(
       {
@@ -112,9 +118,9 @@ class Ordeal {
         storage: { folder: '/data/raft' },
         snapshotAfterEntries: this.#snapshotAfterEntries,
       },
-      { disk, clock, random: this.#random, stateMachine: journal },
+      { disk, clock, random: this.#random, stateMachine: journal, logger },
     );
-    this.#life = { node, clock, journal, disk };
+    this.#life = { node, clock, journal, disk, logger };
     const started = await settle(clock, [node.start().then(() => node.readBarrier())]);
     if (this.#life === undefined) return false;
     if (started[0]?.status === 'rejected') throw started[0].reason;
@@ -201,6 +207,8 @@ class Ordeal {
 
   #crash(): void {
     this.crashes++;
+    for (const { fields, message } of this.#life?.logger.lines ?? [])
+      if (`${fields['code']}`.startsWith('SB_RAFT')) this.warnings.push(message);
     this.#disk.crash(losses[this.#random.below(losses.length)]);
     this.#life?.disk.kill();
     this.#life = undefined;
@@ -229,7 +237,7 @@ async function settle<T>(
 
 const lives = 24;
 const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Number(process.env['RAFT_NODE_CRASH_SEEDS'] ?? 2);
+const seeds = Number(process.env['RAFT_NODE_CRASH_SEEDS'] ?? 1);
 
 describe('a node that crashes between any two operations of its disk', () => {
   it.each(Array.from({ length: seeds }, (_, at) => firstSeed + at))(
@@ -239,6 +247,7 @@ describe('a node that crashes between any two operations of its disk', () => {
       for (let life = 0; life < lives; life++) await ordeal.liveAndDie();
       await ordeal.endInPeace();
       expect(ordeal.crashes).toBe(lives);
+      expect(ordeal.warnings).toEqual([]);
       expect(ordeal.answered.length).toBeGreaterThan(50);
       expect(ordeal.repeats).toBeGreaterThan(10);
     },

@@ -3,6 +3,7 @@ import { startTestCluster, type TestCluster } from '@streambus/raft-node/testing
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { createJournal, encode } from './journal.ts';
+import { expectWarnings } from './warnings.ts';
 
 /** A cluster of three of which nodes 2 and 3 are lost for good. */
 async function startWithoutQuorum() {
@@ -76,6 +77,7 @@ describe('forceNewCluster', () => {
   });
 
   it('a lost node that comes back all the same is not heard, by old members and new ones', async () => {
+    expectWarnings('SB_RAFT_FOREIGN_CLUSTER');
     await using cluster = await startWithoutQuorum();
     await cluster.kill(1);
     await force(cluster, [2, 3]);

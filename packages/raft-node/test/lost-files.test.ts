@@ -8,7 +8,7 @@ import { createJournal, decode, encode } from './journal.ts';
 import { runFileFault } from './simulation/file-faults.ts';
 import { filesBelow, harms, inflict } from './simulation/harm.ts';
 import { peersOf, World } from './simulation/world.ts';
-import { recordWarnings } from './warnings.ts';
+import { expectWarnings, recordWarnings } from './warnings.ts';
 
 // file-faults.long.test.ts harms every file.
 it.each(harms)('a follower catches up in an idle cluster although the leader’s snapshot is %s', async (harm) => {
@@ -16,6 +16,7 @@ it.each(harms)('a follower catches up in an idle cluster although the leader’s
 });
 
 it.each(['peers', 'peers-marks'])('%s is written again with what the node knows', async (name) => {
+  expectWarnings('SB_RAFT_FILE_REWRITTEN');
   await using world = new World();
   for (const id of [1, 2]) await world.start(id, { peers: peersOf(1, 2), tickIntervalMs: 250 });
   await world.clock.advance(12_000);
@@ -73,6 +74,7 @@ describe('on a real disk, a node that stops', () => {
   });
 
   it('replaces its deleted snapshot and identity', async () => {
+    expectWarnings('SB_RAFT_FILE_REWRITTEN');
     await using directory = await makeTemporaryDirectory();
     const { node } = await start(directory.path);
     await node.proposeOnce(encode('kept'));

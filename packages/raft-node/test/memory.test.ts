@@ -3,6 +3,7 @@ import { startTestNode } from '@streambus/raft-node/testing';
 import { createManualClock, createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { createJournal, decode, encode } from './journal.ts';
+import { expectWarnings } from './warnings.ts';
 
 describe('a node', () => {
   it('leads immediately when it is alone, and reports that', async () => {
@@ -87,6 +88,7 @@ describe('a node', () => {
   });
 
   it('fails with the cause when its state machine throws', async () => {
+    expectWarnings('SB_RAFT_NODE_FAILED');
     const machine: StateMachine = {
       ...createJournal(),
       apply() {

@@ -3,6 +3,7 @@ import { parentDirectory, readWholeFile } from '@streambus/runtime';
 import type { MemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { createJournal, encode } from './journal.ts';
+import { expectWarnings } from './warnings.ts';
 
 /** Reads all files below a directory, by path. */
 async function filesBelow(disk: MemoryDisk, directory: string): Promise<ReadonlyMap<string, Uint8Array>> {
@@ -28,6 +29,7 @@ async function restore(disk: MemoryDisk, files: ReadonlyMap<string, Uint8Array>)
 }
 
 it('a node whose directory was restored from an older copy fails and does not vote', async () => {
+  expectWarnings('SB_RAFT_NODE_FAILED');
   await using cluster = await startTestCluster(createJournal);
   const leader = await cluster.leader();
   const restored = cluster.living.map(({ id }) => id).find((id) => id !== leader) ?? 0;

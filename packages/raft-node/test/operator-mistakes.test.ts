@@ -10,6 +10,7 @@ import type { TransportOptions } from '@streambus/transport';
 import { createMemoryTransportHub } from '@streambus/transport/testing';
 import { describe, expect, it } from 'vitest';
 import { createJournal, encode } from './journal.ts';
+import { expectWarnings } from './warnings.ts';
 
 describe('a change with a wrong id', () => {
   it.each<[MembershipChange, string, string]>([
@@ -33,6 +34,7 @@ describe('a change with a wrong id', () => {
   });
 
   it('removes no node, and succeeds, so that a removal can be repeated', async () => {
+    expectWarnings('SB_RAFT_REMOVE_UNKNOWN');
     await using cluster = await startTestCluster(createJournal);
     const { voters } = await cluster.clock.until(cluster.member(1).node.changeMembership([{ type: 'remove', id: 9 }]));
     expect(voters).toEqual([1, 2, 3]);

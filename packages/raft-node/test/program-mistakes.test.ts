@@ -3,6 +3,7 @@ import { startTestCluster, startTestNode } from '@streambus/raft-node/testing';
 import { createManualClock, createMemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { createJournal, encode } from './journal.ts';
+import { expectWarnings } from './warnings.ts';
 
 it.each(['text', new ArrayBuffer(4), null])('refuses to propose %j, and goes on', async (value) => {
   const machine = createJournal();
@@ -79,6 +80,7 @@ it('refuses a proposal that the transport cannot send, and commits later ones', 
 });
 
 it('a leader whose state machine throws reports that it no longer leads', async () => {
+  expectWarnings('SB_RAFT_NODE_FAILED');
   const machine = createJournal();
   machine.apply = () => {
     throw new Error('from the state machine');
@@ -98,6 +100,7 @@ it('a leader that was stopped no longer leads', async () => {
 });
 
 it('a result that is not bytes reaches its proposer, unless the node is strict', async () => {
+  expectWarnings('SB_RAFT_NODE_FAILED', 'SB_RAFT_RESULT_NOT_BYTES');
   const machine = { ...createJournal(), apply: () => ({ count: 1 }) as never };
   await using tested = await startTestNode(machine);
   expect(await tested.clock.until(tested.node.propose(encode('a')))).toEqual({ count: 1 });

@@ -1,5 +1,6 @@
 import { startTestCluster } from '@streambus/raft-node/testing';
 import { expect, it } from 'vitest';
+import { sized } from './effort.ts';
 import { createJournal, decode, encode } from './journal.ts';
 
 it('proposeOnce outlives leaders that are killed while it waits, and is applied once', async () => {
@@ -55,40 +56,47 @@ it('proposeOnce calls beyond the session’s window follow without a backoff', a
   const { clock } = cluster;
   const { node, machine } = cluster.member(await cluster.leader());
   const startMs = clock.monotonicMs();
-  const texts = Array.from({ length: 2100 }, (_, number) => `${number}`);
+  const texts = Array.from({ length: sized(1100, 2100) }, (_, number) => `${number}`);
   await clock.until(Promise.all(texts.map((text) => node.proposeOnce(encode(text)))));
   expect([machine.entries, clock.monotonicMs()]).toEqual([texts, startMs]);
 });
 
-it.each([1, 2, 3, 4])('proposeOnce keeps the order of the calls through elections (seed %i)', async (seed) => {
-  await using cluster = await startTestCluster(createJournal, { seed, messageDelayMs: 3, maxLeaderWaitMs: 200 * seed });
-  const { clock } = cluster;
-  const { node, machine } = cluster.member(3);
-  const texts: string[] = [];
-  const results: Promise<unknown>[] = [];
-  const callFor = async (durationMs: number): Promise<void> => {
-    for (let left = durationMs; left > 0; left -= 2) {
-      const text = `${texts.length}`;
-      texts.push(text);
-      results.push(node.proposeOnce(encode(text), left % 3 === 0 ? { signal: new AbortController().signal } : {}));
-      await clock.advance(2);
+it.each(sized([1], [1, 2, 3, 4]))(
+  'proposeOnce keeps the order of the calls through elections (seed %i)',
+  async (seed) => {
+    await using cluster = await startTestCluster(createJournal, {
+      seed,
+      messageDelayMs: 3,
+      maxLeaderWaitMs: 200 * seed,
+    });
+    const { clock } = cluster;
+    const { node, machine } = cluster.member(3);
+    const texts: string[] = [];
+    const results: Promise<unknown>[] = [];
+    const callFor = async (durationMs: number): Promise<void> => {
+      for (let left = durationMs; left > 0; left -= 2) {
+        const text = `${texts.length}`;
+        texts.push(text);
+        results.push(node.proposeOnce(encode(text), left % 3 === 0 ? { signal: new AbortController().signal } : {}));
+        await clock.advance(2);
+      }
+    };
+    for (const next of [1, 3, 2]) {
+      await callFor(20);
+      const transferred = node.transferLeadership(next);
+      await callFor(40);
+      await clock.until(transferred);
+      if (next === 3) continue;
+      await callFor(10);
+      await cluster.kill(next);
+      await callFor(100);
+      await cluster.restart(next);
+      await clock.until(cluster.member(next).node.readBarrier());
     }
-  };
-  for (const next of [1, 3, 2]) {
-    await callFor(20);
-    const transferred = node.transferLeadership(next);
-    await callFor(40);
-    await clock.until(transferred);
-    if (next === 3) continue;
-    await callFor(10);
-    await cluster.kill(next);
-    await callFor(100);
-    await cluster.restart(next);
-    await clock.until(cluster.member(next).node.readBarrier());
-  }
-  await clock.until(Promise.all(results));
-  expect(machine.entries).toEqual(texts);
-});
+    await clock.until(Promise.all(results));
+    expect(machine.entries).toEqual(texts);
+  },
+);
 
 it('proposeOnce keeps the order of the calls while the queue is full', async () => {
   await using cluster = await startTestCluster(createJournal, { maxQueuedProposalBytes: 200 });

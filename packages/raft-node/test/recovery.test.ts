@@ -3,6 +3,7 @@ import { startTestNode } from '@streambus/raft-node/testing';
 import { createMemoryDisk, type MemoryDisk } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { type DiskImage, diskFrom, lastSegment, takeImage } from './disk-image.ts';
+import { sampleRange } from './effort.ts';
 import { createJournal, encode } from './journal.ts';
 
 const storage = { folder: '/raft' } as const;
@@ -46,7 +47,7 @@ describe('the tail of the log', () => {
   it('cut at any byte of the last record is repaired: what was whole stays, and the node goes on', async () => {
     const { image, segment, ends } = await killedNode();
     const content = image.get(segment) as Uint8Array;
-    for (let cut = ends[1] ?? 0; cut <= content.length; cut++) {
+    for (const cut of sampleRange(ends[1] ?? 0, content.length)) {
       const disk = await diskFrom(image, new Map([unacknowledged, [segment, content.subarray(0, cut)]]));
       const kept = cut === content.length ? texts : texts.slice(0, 2);
       expect(await journalAfterStart(disk)).toEqual([...kept, 'after']);
@@ -57,7 +58,7 @@ describe('the tail of the log', () => {
   it('of zeros from any byte of the last record on is repaired', async () => {
     const { image, segment, ends } = await killedNode();
     const content = image.get(segment) as Uint8Array;
-    for (let from = ends[1] ?? 0; from < content.length; from++) {
+    for (const from of sampleRange(ends[1] ?? 0, content.length - 1)) {
       const zeroed = new Uint8Array(content.length + 100);
       zeroed.set(content.subarray(0, from));
       const disk = await diskFrom(image, new Map([unacknowledged, [segment, zeroed]]));
@@ -81,7 +82,7 @@ describe('acknowledged records', () => {
   it('at the end of the log are missed, however many bytes of them are gone', async () => {
     const { image, segment, ends } = await killedNode();
     const content = image.get(segment) as Uint8Array;
-    for (let cut = ends[0] ?? 0; cut < content.length; cut++) {
+    for (const cut of sampleRange(ends[0] ?? 0, content.length - 1)) {
       const disk = await diskFrom(image, new Map([[segment, content.subarray(0, cut)]]));
       for (const start of ['first', 'second']) {
         const { code, message } = await refusal(disk);
@@ -106,7 +107,7 @@ describe('damage in the middle of the log', () => {
   it('of any byte is refused, with file and position, and nothing is changed', async () => {
     const { image, segment, ends } = await killedNode();
     const content = image.get(segment) as Uint8Array;
-    for (let at = 0; at < (ends[1] ?? 0); at++) {
+    for (const at of sampleRange(0, (ends[1] ?? 0) - 1)) {
       const flipped = content.slice();
       flipped[at] = (flipped[at] ?? 0) ^ 4;
       const disk = await diskFrom(image, new Map([[segment, flipped]]));

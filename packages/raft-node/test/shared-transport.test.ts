@@ -3,6 +3,7 @@ import { createManualClock, createMemoryDisk, createSeededRandom } from '@stream
 import { createMemoryTransportHub } from '@streambus/transport/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createJournal, encode } from './journal.ts';
+import { expectWarnings } from './warnings.ts';
 
 /** Three transports that outlive the nodes on them. */
 async function startTransports(maxMessageBytes = 16 * 1024, strict = false) {
@@ -42,6 +43,7 @@ async function startTransports(maxMessageBytes = 16 * 1024, strict = false) {
 }
 
 it('a group restarts on its transport, also after a failed start or none', async () => {
+  expectWarnings('SB_RAFT_NODE_FAILED');
   await using world = await startTransports();
   const { clock } = world;
   await world.start(2);

@@ -3,7 +3,7 @@ import { startTestCluster, startTestNode } from '@streambus/raft-node/testing';
 import { createManualClock, createMemoryDisk } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { createJournal, encode } from './journal.ts';
-import { recordWarnings } from './warnings.ts';
+import { expectWarnings, recordWarnings } from './warnings.ts';
 
 /** Reads its input as late as `Iterator.prototype.map` does. */
 function* encodeLazily(counts: Iterable<number>, pieceBytes: number): Iterable<Uint8Array> {
@@ -84,6 +84,7 @@ describe('a snapshot that throws', () => {
   });
 
   it('fails a strict node', async () => {
+    expectWarnings('SB_RAFT_NODE_FAILED');
     await using test = await startTestNode({ ...createJournal(), snapshot: unserializable }, { strict: true });
     await expect(test.clock.until(test.node.takeSnapshot())).rejects.toThrow('BigInt');
     expect(test.node.status().phase).toBe('failed');

@@ -6,6 +6,7 @@ import { makeTemporaryDirectory } from '@streambus-testing/processes';
 import { describe, expect, it } from 'vitest';
 import { createJournal, encode } from './journal.ts';
 import { addressAt, peersOf, World } from './simulation/world.ts';
+import { expectWarnings } from './warnings.ts';
 
 const peers = peersOf(1, 2, 3);
 
@@ -43,6 +44,7 @@ describe('a new cluster', () => {
   });
 
   it('is not founded again by a majority that has lost its directories', async () => {
+    expectWarnings('SB_RAFT_NODE_FAILED');
     await using world = new World();
     await found(world);
     for (const id of [1, 2]) await world.wipe(id);
@@ -56,6 +58,7 @@ describe('a new cluster', () => {
   });
 
   it('is not founded by a node that was meant to join', async () => {
+    expectWarnings('SB_RAFT_FOREIGN_CLUSTER', 'SB_RAFT_NODE_FAILED');
     await using world = new World();
     await found(world);
     await world.start(4, { peers: peersOf(1, 2, 3, 4) });
@@ -93,6 +96,7 @@ describe('a node joins on an empty directory', () => {
   });
 
   it('after it had lost its directory, and was restarted before and after its removal', async () => {
+    expectWarnings('SB_RAFT_NODE_FAILED');
     await using world = new World();
     await found(world);
     await world.wipe(3);
@@ -123,6 +127,7 @@ describe('a node joins on an empty directory', () => {
   });
 
   it('after it was connected without being a member, and only then is its storage remembered', async () => {
+    expectWarnings('SB_RAFT_NODE_FAILED');
     await using world = new World();
     await found(world);
     const options = { peers: peersOf(1, 2, 3, 4), whenEmpty: 'join' } as const;
@@ -137,6 +142,7 @@ describe('a node joins on an empty directory', () => {
 });
 
 it.each([[[1, 2]], [[1, 2, 3]]])('a node of another cluster of the voters %j stops no member', async (ids) => {
+  if (ids.length === 2) expectWarnings('SB_RAFT_FOREIGN_CLUSTER');
   await using world = new World();
   const others = Object.fromEntries(ids.map((id) => [id, addressAt(8000 + id)]));
   for (const id of ids) await world.start(id, { peers: others, directory: '/other' });
@@ -199,6 +205,7 @@ describe('a node that has joined stays in the cluster of its leader', () => {
   const startStray = (world: World) => world.start(1, { peers: peersOf(1, 2) });
 
   it('if it meets a node of another one while it catches up', async () => {
+    expectWarnings('SB_RAFT_FOREIGN_CLUSTER', 'SB_RAFT_NODE_FAILED');
     await using world = new World();
     await foundAgain(world);
     await startStray(world);
@@ -214,6 +221,7 @@ describe('a node that has joined stays in the cluster of its leader', () => {
   });
 
   it('if it restarts, and meets a node of another one first', async () => {
+    expectWarnings('SB_RAFT_FOREIGN_CLUSTER', 'SB_RAFT_NODE_FAILED');
     await using world = new World();
     await foundAgain(world);
     await add(world, 4, 2);

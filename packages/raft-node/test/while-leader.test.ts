@@ -4,6 +4,7 @@ import { defer, delay } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { createJournal, encode } from './journal.ts';
+import { expectWarnings } from './warnings.ts';
 
 const untilEnded = ({ signal }: Leadership) =>
   new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)));
@@ -116,6 +117,7 @@ describe('whileLeader', () => {
   });
 
   it('aborts the task and rejects when the node fails', async () => {
+    expectWarnings('SB_RAFT_NODE_FAILED');
     const apply = (): never => {
       throw new Error('bug');
     };

@@ -139,6 +139,7 @@ export class AppliedState {
   #onRestored(metadata: SnapshotMetadata): void {
     const { emit, proposals } = this.#parts;
     const before = this.#applied.confState;
+    assert(metadata.index >= this.#applied.index, 'a restored snapshot lacks applied entries');
     this.#applied = metadata;
     emit({ type: 'restored', index: metadata.index });
     this.#onMembers(before);
@@ -148,6 +149,7 @@ export class AppliedState {
 
   #applyEntry(entry: Entry): void {
     if (entry.index <= this.#replacedThrough) return;
+    assert(entry.index === this.#applied.index + 1, 'an entry is applied out of order');
     let result: ApplyOutcome = emptyResult;
     const before = this.#applied.confState;
     let confState = before;

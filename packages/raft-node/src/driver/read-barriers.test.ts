@@ -1,5 +1,9 @@
+import { getEventListeners } from 'node:events';
 import { type LogIndex, logIndex } from '@streambus/raft';
+import { createManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
+import { watch } from '../../test/fixtures/values.ts';
+import { RaftNodeError } from '../errors/errors.ts';
 import { ReadBarriers } from './read-barriers.ts';
 
 function rig(maxWaitingReads = 100) {
@@ -97,5 +101,59 @@ describe('read barriers', () => {
     const { reads } = rig(1);
     reads.wait(undefined).catch(() => {});
     await expect(reads.wait(undefined)).rejects.toMatchObject({ code: 'RAFT_NODE_QUEUE_FULL', retriable: true });
+  });
+});
+
+describe('a retried read', () => {
+  function retried(ticks: number) {
+    const contexts: Uint8Array[] = [];
+    const barriers = new ReadBarriers({
+      maxWaitingReads: 9,
+      retryTicks: 2,
+      incarnation: Uint8Array.of(1),
+      ask: (context) => contexts.push(context),
+    });
+    const abort = new AbortController();
+    const read = watch(barriers.wait(abort.signal));
+    const tick = (count: number) => {
+      for (let left = count; left > 0; left--) barriers.onTick();
+      barriers.release(logIndex(5));
+      return createManualClock().settle();
+    };
+    const respond = (round: number, index = 5) =>
+      barriers.onReadStates([{ context: contexts[round] as Uint8Array, index: logIndex(index) }]);
+    barriers.ask();
+    void tick(ticks);
+    return { barriers, contexts, abort, read, tick, respond };
+  }
+
+  it.each([0, 1, 'abort', 'end'] as const)('is not requested again after %s', async (end) => {
+    const { barriers, contexts, abort, read, tick, respond } = retried(2);
+    if (end === 'abort') abort.abort();
+    else if (end === 'end') barriers.endAll(new RaftNodeError('RAFT_NODE_STOPPED', 'stopped'));
+    else respond(end);
+    barriers.repeat();
+    await tick(4);
+    expect([contexts.length, barriers.count, getEventListeners(abort.signal, 'abort')]).toEqual([2, 0, []]);
+    expect(read.value).toBe(typeof end === 'number' ? 5 : undefined);
+  });
+
+  it.each([
+    [19, 'resolved'],
+    [20, 'pending'],
+  ])('whose first request gets a response after %i ticks is %s', async (ticks, state) => {
+    const { read, tick, respond } = retried(ticks);
+    respond(0);
+    await tick(0);
+    expect(read.state).toBe(state);
+  });
+
+  it('ends with the node while it waits for its index, as does one that was not requested yet', async () => {
+    const { barriers, contexts, read, tick, respond } = retried(2);
+    respond(1, 6);
+    const later = watch(barriers.wait(undefined));
+    barriers.endAll(new RaftNodeError('RAFT_NODE_STOPPED', 'stopped'));
+    await tick(1);
+    expect([read.state, later.state, contexts.length]).toEqual(['STOPPED rejected', 'STOPPED rejected', 2]);
   });
 });

@@ -1,5 +1,5 @@
 import type { LogIndex } from '@streambus/raft';
-import { requireBytes, toError } from '@streambus/runtime';
+import { assert, requireBytes, toError } from '@streambus/runtime';
 import { signalOf } from '../api/call-options.ts';
 import type { Session, SessionId, SessionProposal, SessionStamp } from '../api/session.ts';
 import { RaftNodeError } from '../errors/errors.ts';
@@ -68,6 +68,7 @@ export class ClientSession implements Session {
 
   /** Call this once for each sequence number. */
   #end(sequence: number): void {
+    assert(sequence >= this.#firstOutstanding && !this.#endedEarly.has(sequence), 'a sequence number ends twice');
     if (sequence !== this.#firstOutstanding) {
       this.#endedEarly.add(sequence);
       return;

@@ -1,6 +1,8 @@
 import { createConfState, logIndex, term } from '@streambus/raft';
-import { type Clock, DiskError } from '@streambus/runtime';
+import { type Clock, DiskError, defer } from '@streambus/runtime';
+import { createManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
+import { watch } from '../../test/fixtures/values.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { LogKeep, ReplicaStorage } from '../storage/replica-storage.ts';
 import { Snapshotter } from './snapshotter.ts';
@@ -17,6 +19,10 @@ function rig(seen: { logBytes?: number; snapshotBytes?: number; maxLogBytes?: nu
     areReceiving: false,
     areUnnamed: false,
     error: undefined as Error | undefined,
+    isLost: false,
+    /** Delays writes and verifications. */
+    disk: Promise.resolve(),
+    isOvertaken: false,
   };
   const saved: number[] = [];
   const keeps: LogKeep[] = [];
@@ -27,16 +33,29 @@ function rig(seen: { logBytes?: number; snapshotBytes?: number; maxLogBytes?: nu
     get snapshotIndex() {
       return logIndex(state.snapshotIndex);
     },
-    snapshots: { current: { sizeBytes: snapshotBytes } } as ReplicaStorage['snapshots'],
+    snapshots: {
+      current: { sizeBytes: snapshotBytes },
+      get isLost() {
+        return state.isLost;
+      },
+      async verify() {
+        await state.disk;
+        state.isLost = true;
+      },
+    } as ReplicaStorage['snapshots'],
     async saveSnapshot({ index }, _, keep) {
       saved.push(index);
+      await state.disk;
+      if (state.isOvertaken) return undefined;
       if (state.error !== undefined) throw state.error;
       keeps.push(keep());
       state.snapshotIndex = index;
+      state.isLost = false;
       return 10;
     },
   };
   const broken: Error[] = [];
+  const durable: number[] = [];
   let applied = 0;
   const snapshotter = new Snapshotter({
     thresholds: { snapshotAfterEntries: 1000, snapshotAfterBytes: 16 * mebibyte, maxLogBytes },
@@ -54,7 +73,7 @@ function rig(seen: { logBytes?: number; snapshotBytes?: number; maxLogBytes?: nu
       metadata: { index: logIndex(applied), term: term(1), confState: createConfState([]) },
       snapshot: { sessions: new Uint8Array(0), state: new Uint8Array(0) },
     }),
-    onDurable: () => {},
+    onDurable: (index) => durable.push(index),
     onBroken: (error) => broken.push(error),
   });
   const apply = async (index: number): Promise<boolean> => {
@@ -64,7 +83,7 @@ function rig(seen: { logBytes?: number; snapshotBytes?: number; maxLogBytes?: nu
     await snapshotter.idle();
     return saved.length > before;
   };
-  return { snapshotter, state, apply, keeps, broken };
+  return { snapshotter, state, apply, keeps, broken, saved, durable };
 }
 
 describe('a snapshot is due', () => {
@@ -151,5 +170,51 @@ describe('a snapshot', () => {
     state.nowMs = 9000;
     await apply(1100);
     expect(broken.length).toBe(1);
+  });
+});
+
+describe('a requested snapshot', () => {
+  it.each([false, true])(
+    'resolves when it is durable, and a later request gets the next one (overtaken: %s)',
+    async (isOvertaken) => {
+      const { snapshotter, state, apply, saved, durable } = rig();
+      const disk = defer<void>();
+      Object.assign(state, { disk: disk.promise, isOvertaken });
+      const calls = [101, 102, 103].map((index) => {
+        const call = watch(snapshotter.request());
+        void apply(index);
+        return call;
+      });
+      await createManualClock().settle();
+      expect([calls[0]?.state, saved, durable]).toEqual(['pending', [101], []]);
+      disk.resolve();
+      await snapshotter.idle();
+      await apply(104);
+      expect([calls.map(({ value }) => value), durable]).toEqual([[101, 104, 104], isOvertaken ? [] : [101, 104]]);
+      expect(await apply(105)).toBe(false);
+    },
+  );
+
+  it('is written again without new entries each time its file is lost, and never with fewer', async () => {
+    const { snapshotter, apply } = rig();
+    for (const _ of [1, 2]) {
+      const call = watch(snapshotter.request());
+      expect([await apply(100), call.value]).toEqual([false, 100]);
+      snapshotter.onUnusable();
+      await snapshotter.idle();
+      expect([await apply(99), await apply(100)]).toEqual([false, true]);
+    }
+  });
+
+  it('for a follower respects the backoff after a failure', async () => {
+    const { snapshotter, state, apply } = rig();
+    state.error = new RaftNodeError('RAFT_NODE_STORAGE_FULL', 'full');
+    await apply(1100);
+    state.error = undefined;
+    for (const nowMs of [4999, 5000]) {
+      Object.assign(state, { nowMs, isLost: false });
+      snapshotter.onUnusable();
+      expect([await apply(101), snapshotter.failure === undefined]).toEqual([nowMs === 5000, nowMs === 5000]);
+    }
   });
 });

@@ -1,4 +1,5 @@
 import {
+  assert,
   type Clock,
   type Disk,
   type DiskFile,
@@ -80,6 +81,7 @@ export class AcknowledgedEnd {
 
   /** The log is durable up to `endOffset`. The callback runs after that is written, in the order of the calls. */
   note(endOffset: number, onNoted: () => void): void {
+    assert(endOffset > this.#writtenEndOffset, 'the acknowledged end of the log does not advance');
     this.#endOffset = endOffset;
     this.#waiting.push(onNoted);
     this.#writing ??= this.#writeAll();

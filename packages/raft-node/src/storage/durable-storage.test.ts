@@ -18,6 +18,7 @@ import {
   type SeededRandom,
 } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../test/effort.ts';
 import { openDurableStorage } from './open-durable-storage.ts';
 import type { ReplicaStorage } from './replica-storage.ts';
 
@@ -70,7 +71,7 @@ function appendRandomBatch(
 }
 
 describe('a durable storage', () => {
-  it.each([1, 2, 3, 4, 5, 6])(
+  it.each(sized([1, 2], [1, 2, 3, 4, 5, 6]))(
     'has, after a loss of power, the log as of some append at or after the last durable one (seed %i)',
     async (seed) => {
       const random = createSeededRandom(seed);

@@ -137,6 +137,7 @@ export class DurableStorage implements ReplicaStorage {
 
   append({ entries, hardState = this.#hardState, snapshot }: StorageBatch, onDurable: () => void): void {
     const { term, vote } = this.#hardState;
+    assert(hardState.term >= term, 'the stored term decreases');
     const installation = snapshot && this.#stage(snapshot);
     this.#hardState = hardState;
     this.view.setHardState(hardState);
@@ -257,6 +258,11 @@ export class DurableStorage implements ReplicaStorage {
     const entries = batches.flatMap((batch) => batch.entries);
     const beginsAfter = batches[0]?.installation?.metadata;
     const lastIndex = entries.at(-1)?.index ?? beginsAfter?.index ?? this.#durableIndex;
+    const firstIndex = entries[0]?.index ?? lastIndex + 1;
+    assert(this.#inFlight === undefined, 'two records are written at once');
+    assert(firstIndex + entries.length === lastIndex + 1, 'the entries of a record are not contiguous');
+    assert(firstIndex <= (beginsAfter?.index ?? this.#durableIndex) + 1, 'a record leaves a gap in the log');
+    assert(batches[0]?.installation?.inPlace !== false, 'the log is reset before its snapshot is durable');
     const { hardState } = batches.at(-1) as PendingBatch;
     // After a power failure, entries beyond this record would be missing, so the stored commit index must not exceed
     // it.

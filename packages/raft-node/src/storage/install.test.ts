@@ -9,6 +9,7 @@ import {
   type MemoryDisk,
 } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../test/effort.ts';
 import { createMortalDisk } from '../testing/mortal-disk.ts';
 import { FileSnapshotStore } from './file-snapshot-store.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
@@ -84,7 +85,9 @@ async function installAndCrash(past: keyof typeof pasts, crashAt: number, loss: 
   const disk = createMemoryDisk({
     random: createSeededRandom(crashAt),
     syncsOnKill: false,
-    beforeOperation: () => {
+    beforeOperation: ({ kind }) => {
+      // A crash before a read leaves what one before the next change does.
+      if (sized(kind === 'stat' || kind === 'size' || kind === 'read', false)) return;
       if (left-- === 0) crash();
     },
   });
@@ -124,8 +127,8 @@ async function installAndCrash(past: keyof typeof pasts, crashAt: number, loss: 
 }
 
 describe('a leader’s snapshot that takes the place of', () => {
-  for (const past of Object.keys(pasts) as (keyof typeof pasts)[]) {
-    it.each(losses)(
+  for (const [at, past] of (Object.keys(pasts) as (keyof typeof pasts)[]).entries()) {
+    it.each(sized<readonly DiskLoss[]>(losses.slice(at % 3, (at % 3) + 1), losses))(
       `${past}: old or new after a crash between any two operations, and never less than was acknowledged (%s)`,
       async (loss) => {
         const found = new Set<string>();
@@ -162,7 +165,7 @@ describe('a leader’s snapshot that takes the place of', () => {
   it.each(Object.keys(pasts) as (keyof typeof pasts)[])(
     '%s: what a start finds after several kills survives a power failure',
     async (past) => {
-      for (let seed = 0; seed < 25; seed++) {
+      for (let seed = 0; seed < sized(4, 25); seed++) {
         const random = createSeededRandom(seed);
         const { disk, whenEmpty, acknowledged, startAndKill } = await installAndCrash(past, random.below(25), 'none');
         for (let kills = random.below(3); kills > 0; kills--) await startAndKill(random.below(60));
@@ -195,7 +198,7 @@ describe('a leader’s snapshot that takes the place of', () => {
   it('a log makes the log short', async () => {
     const disk = createMemoryDisk();
     const { storage, clock } = await open(disk, 'bootstrap');
-    for (let first = 2; first < 400; first += 10) {
+    for (let first = 2; first < sized(120, 400); first += 10) {
       const hardState = { term: term(2), vote: nodeId(0), commit: logIndex(1) };
       const batch = entries(first, first + 9, 2).map((entry) => ({ ...entry, data: new Uint8Array(100_000) }));
       await appended(storage, clock, { entries: batch, hardState });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { sized } from '../../test/effort.ts';
 import { TableRows } from './table-rows.ts';
 
 const key = fc.string({ unit: fc.constantFrom('\0', 'a', 'b', 'é', '😀', '\uffff'), maxLength: 3 });
@@ -42,6 +43,7 @@ it('does what a plain map does, and lists the changes since an earlier version',
       expect([...rows.changesSince(earlier)]).toEqual(sorted(changed.map((name) => [name, model.get(name)])));
       expect(names.reduce((left, name) => left.with(name, undefined), rows).isEmpty).toBe(true);
     }),
+    { numRuns: sized(30, 100) },
   );
 });
 

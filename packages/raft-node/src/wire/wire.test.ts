@@ -9,6 +9,7 @@ import {
 } from '@streambus/raft';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { sized } from '../../test/effort.ts';
 import { decodeConfChangeV2, decodeMemberAddresses, encodeConfChangeV2, encodeMemberAddresses } from './membership.ts';
 import { decodeMessage, decodeSnapshotMetadata, encodeMessage, encodeSnapshotMetadata } from './messages.ts';
 import { WireError } from './protobuf.ts';
@@ -55,6 +56,7 @@ function requireSame<Value>(values: fc.Arbitrary<unknown>, own: Coding<Value>, t
       expect(Buffer.from(own[0](value)).toString('hex')).toBe(Buffer.from(encoded).toString('hex'));
       expect(own[1](Buffer.from(encoded))).toStrictEqual(theirs[1](encoded));
     }),
+    { numRuns: sized(25, 100) },
   );
 }
 
@@ -97,6 +99,6 @@ it('refuses altered or truncated bytes with a WireError, or reads them as @strea
         if (!(thrown instanceof WireError)) throw thrown;
       }
     }),
-    { numRuns: 150, seed: 1 },
+    { numRuns: sized(40, 150), seed: 1 },
   );
 });

@@ -1,6 +1,7 @@
 import { defineTable } from '@streambus/raft-node';
 import { startTestStores, type TestStoreCluster } from '@streambus/raft-node/testing';
 import { expect, it } from 'vitest';
+import { sized } from '../effort.ts';
 
 const counters = defineTable<{ count: number; by: number }>({ name: 'counters' });
 
@@ -13,35 +14,41 @@ function increment(cluster: TestStoreCluster, id: number, key = 'hot'): Promise<
   });
 }
 
-it.each([1, 16])('gives every node at least a tenth of a hot key, with %i callers on each', async (callers) => {
-  await using cluster = await startTestStores({ messageDelayMs: 1, storage: 'memory' });
-  const results: number[] = [];
-  const shares = await cluster.clock.until(
-    Promise.all(
-      [1, 2, 3].map(async (id) => {
-        let commits = 0;
-        const call = async (): Promise<void> => {
-          for (; results.length < 100 * callers; commits++) results.push(await increment(cluster, id));
-        };
-        await Promise.all(Array.from({ length: callers }, call));
-        return commits;
-      }),
-    ),
-  );
-  expect(results.toSorted((a, b) => a - b)).toEqual(results.map((_, index) => index + 1));
-  expect(Math.min(...shares) / results.length).toBeGreaterThan(0.1);
-});
+it.each([1, sized(4, 16)])(
+  'gives every node at least a tenth of a hot key, with %i callers on each',
+  async (callers) => {
+    await using cluster = await startTestStores({ messageDelayMs: 1, storage: 'memory' });
+    const results: number[] = [];
+    const shares = await cluster.clock.until(
+      Promise.all(
+        [1, 2, 3].map(async (id) => {
+          let commits = 0;
+          const call = async (): Promise<void> => {
+            for (; results.length < 100 * callers; commits++) results.push(await increment(cluster, id));
+          };
+          await Promise.all(Array.from({ length: callers }, call));
+          return commits;
+        }),
+      ),
+    );
+    expect(results.toSorted((a, b) => a - b)).toEqual(results.map((_, index) => index + 1));
+    expect(Math.min(...shares) / results.length).toBeGreaterThan(0.1);
+  },
+);
 
-it.each([120, 250])('gives every node a share of a hot key when messages take %i ms', async (messageDelayMs) => {
-  await using cluster = await startTestStores({ messageDelayMs, storage: 'memory' });
-  let total = 0;
-  const shares = [1, 2, 3].map(async (id) => {
-    let commits = 0;
-    for (; total < 40; commits++) total = Math.max(total, await increment(cluster, id));
-    return commits;
-  });
-  expect(Math.min(...(await cluster.clock.until(Promise.all(shares), { limitMs: 120_000 })))).toBeGreaterThan(4);
-});
+it.each(sized([250], [120, 250]))(
+  'gives every node a share of a hot key when messages take %i ms',
+  async (messageDelayMs) => {
+    await using cluster = await startTestStores({ messageDelayMs, storage: 'memory' });
+    let total = 0;
+    const shares = [1, 2, 3].map(async (id) => {
+      let commits = 0;
+      for (; total < 40; commits++) total = Math.max(total, await increment(cluster, id));
+      return commits;
+    });
+    expect(Math.min(...(await cluster.clock.until(Promise.all(shares), { limitMs: 120_000 })))).toBeGreaterThan(4);
+  },
+);
 
 it('pipelines the transactions of one node, without a conflict', async () => {
   await using cluster = await startTestStores({ messageDelayMs: 1, storage: 'memory' });

@@ -7,7 +7,7 @@ import {
   createSeededRandom,
 } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
-import { recordWarnings } from '../warnings.ts';
+import { expectWarnings, recordWarnings } from '../warnings.ts';
 
 const texts = defineTable<string>({ name: 'texts' });
 const unknown = defineTable<number>({ name: 'unknown to the new cluster' });
@@ -128,6 +128,7 @@ it('refuses an export that is cut off or has a changed byte anywhere, and writes
 });
 
 it('stops on the log of another state machine', async () => {
+  expectWarnings('SB_RAFT_NODE_FAILED');
   const { clock, ports, peers, identity } = createWorld();
   const options = { ...identity(1), peers: { 1: peers[1] } };
   const stateMachine = { apply: () => new Uint8Array(), snapshot: () => new Uint8Array(), restore() {} };

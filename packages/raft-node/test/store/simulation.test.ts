@@ -3,7 +3,7 @@ import type { Tally } from '../simulation/scenario.ts';
 import { plantedBugs } from './planted-bugs.ts';
 import { runStoreScenario } from './scenario.ts';
 
-const seeds = Number(process.env['RAFT_NODE_SEEDS'] ?? 4);
+const seeds = Number(process.env['RAFT_NODE_SEEDS'] ?? 2);
 const first = Number(process.env['TEST_SEED'] ?? 1);
 const seedsPerTest = 50;
 

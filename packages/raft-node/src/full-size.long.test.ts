@@ -1,0 +1,5 @@
+process.env['RAFT_NODE_FULL_SIZE'] = '1';
+await import('./storage/durable-storage.test.ts');
+await import('./storage/install.test.ts');
+await import('./store/table-rows.test.ts');
+await import('./wire/wire.test.ts');
