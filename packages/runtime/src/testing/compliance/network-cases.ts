@@ -242,11 +242,10 @@ export const networkCompliance: readonly ComplianceCase<NetworkSubject>[] = [
       await new Promise<void>((resolve) => void client.write([chunk.subarray(0, 10), chunk.subarray(10)], resolve));
     }
     await reader.until(() => reader.received.length === 20 * chunk.length);
-    const rounds = Array.from({ length: 20 }, (_, index) => reader.received.subarray(index * chunk.length));
-    requireEqual(
-      rounds.map((bytes) => new Set(bytes.subarray(0, chunk.length))),
-      rounds.map((_, index) => new Set([index + 1])),
-    );
+    for (let round = 1; round <= 20; round++) {
+      const bytes = reader.received.subarray((round - 1) * chunk.length, round * chunk.length);
+      requireThat(Buffer.compare(bytes, chunk.fill(round)) === 0, `round ${round} arrives as it was written`);
+    }
   }),
 
   networkCase('Holding back: a paused reader hears nothing until it resumes', async ({ pair }) => {
