@@ -156,9 +156,7 @@ export class Introductions {
       const { acceptedHere, latest } = acquaintance;
       if (!acceptedHere || latest === undefined) continue;
       if (removedAt(id) !== undefined) this.#accept(id);
-      else if (isMember(id) && knownPeers.storageIdOf(id) === undefined) {
-        void this.#checkIntroduction(id, acquaintance, latest);
-      }
+      else if (isMember(id) && knownPeers.storageIdOf(id) === undefined) this.#checkAgain(id, acquaintance, latest);
     }
   }
 
@@ -171,11 +169,27 @@ export class Introductions {
       const { unwritten, latest, isRefused } = acquaintance;
       // The log shows that the peer was removed and added again while this node was down.
       if (isRefused && latest !== undefined && this.#parts.knownPeers.storageIdOf(id) === undefined) {
-        void this.#checkIntroduction(id, acquaintance, latest);
+        this.#checkAgain(id, acquaintance, latest);
       }
       if (unwritten === undefined || ++unwritten.ticks < retryTicks) continue;
       acquaintance.unwritten = undefined;
-      void this.#checkIntroduction(id, acquaintance, unwritten.introduction);
+      this.#checkAgain(id, acquaintance, unwritten.introduction);
+    }
+  }
+
+  /**
+   * A connection can outlive its node. If that node was removed, or has never had an entry, the member of this id may
+   * start on other storage, and would be refused for the id in the earlier introduction. So the peer has to introduce
+   * itself again, which every version does for a node that has not accepted it.
+   */
+  #checkAgain(id: NodeId, acquaintance: Acquaintance, earlier: Introduce): void {
+    const { isMember, knownPeers } = this.#parts;
+    const mayBeReplaced = earlier.isNew === true || knownPeers.marks.forgottenAt(id) !== undefined;
+    if (mayBeReplaced && isMember(id)) {
+      acquaintance.isRefused = false;
+      this.#introduce(id, false);
+    } else {
+      void this.#checkIntroduction(id, acquaintance, earlier);
     }
   }
 

@@ -12,6 +12,7 @@ import {
   logIndex,
   type MemoryStorage,
   type NodeId,
+  namesMember,
   nodeId,
   noLimit,
   type Raft,
@@ -49,7 +50,8 @@ export interface ForceNewClusterOptions {
   readonly folder?: string;
   /**
    * Every other member that this node knows, voters and learners. Listing them confirms that they are permanently
-   * lost and will never be restarted with their old directories.
+   * lost and will never be restarted with their old directories. A member may be left out if this node's log has its
+   * removal, but not that the removal is committed.
    */
   readonly lostMembers: readonly number[];
   /**
@@ -161,12 +163,9 @@ async function force(
     await snapshots.close();
     const { hardState } = view.initialState();
     const self = nodeId(identity.nodeId);
-    const { raft, members } = replayMembership(view, self, random);
-    assertLost(
-      memberIds(members).filter((id) => id !== self),
-      lostMembers,
-      self,
-    );
+    const { raft, members, leaving } = replayMembership(view, self, random);
+    const others = memberIds(members).filter((id) => id !== self);
+    assertLost(others, leaving, lostMembers, self);
     const { lastIndex, lastTerm } = raft.status();
     if (dryRun) return { lastIndex, lastTerm };
     const ownTerm = term(hardState.term + 1);
@@ -179,7 +178,7 @@ async function force(
     const commit = logIndex(lastIndex + entries.length);
     await writeIdentity(disk, `${directory}/identity`, { ...identity, clusterId, forcedMark, forcedAt: commit });
     const knownPeers = await openKnownPeers(disk, `${directory}/peers`);
-    for (const id of lostMembers) await knownPeers.forget(id, commit);
+    for (const id of [...others, ...leaving]) await knownPeers.forget(id, commit);
     await appendRecord(log, { hardState: { term: ownTerm, vote: self, commit }, entries });
     logger.warn({ directory, lostMembers, lastIndex }, `node ${self} is the only member of its cluster now`);
     return { lastIndex, lastTerm };
@@ -188,21 +187,27 @@ async function force(
   }
 }
 
-/** The membership that the log leads to when all of it is committed. */
+/**
+ * The membership that the log leads to when all of it is committed. `leaving` are the other nodes that entries after the
+ * stored commit index remove: the node may still need their votes.
+ */
 export function replayMembership(
   view: MemoryStorage,
   self: NodeId,
   random: Random,
-): { raft: Raft; members: ConfState } {
+): { raft: Raft; members: ConfState; leaving: readonly NodeId[] } {
   const { index, ...snapshot } = view.snapshot().metadata;
   const options = { id: self, electionTimeoutTicks: 10, heartbeatTimeoutTicks: 1, applied: index };
   const raft = createRaft(options, { storage: view, random });
   let members = snapshot.confState;
   const lastIndex = view.lastIndex();
   const entries = lastIndex > index ? view.entries(logIndex(index + 1), logIndex(lastIndex + 1), noLimit) : [];
+  const { commit } = view.initialState().hardState;
+  const sinceCommit = new Set<NodeId>();
   for (const entry of entries) {
     const change = decodeConfChange(entry);
     if (change === undefined) continue;
+    if (entry.index > commit) for (const id of memberIds(members)) sinceCommit.add(id);
     try {
       members = raft.applyConfChange(change);
     } catch (thrown) {
@@ -210,13 +215,19 @@ export function replayMembership(
       if (!isRaftError(thrown, 'RAFT_CONF_CHANGE_INVALID')) throw thrown;
     }
   }
-  return { raft, members };
+  return { raft, members, leaving: [...sinceCommit].filter((id) => id !== self && !namesMember(members, id)) };
 }
 
-function assertLost(others: readonly NodeId[], lostMembers: readonly number[], self: NodeId): void {
-  const named = [...new Set(lostMembers)].sort((one, other) => one - other);
-  if (others.length > 0 && others.join() === named.join()) return;
-  const found = others.length === 0 ? 'has no other members' : `has the other members ${others.join(', ')}`;
+function assertLost(
+  others: readonly NodeId[],
+  leaving: readonly NodeId[],
+  lostMembers: readonly number[],
+  self: NodeId,
+): void {
+  const known: readonly number[] = [...others, ...leaving].sort((one, other) => one - other);
+  const namesAll = others.every((id) => lostMembers.includes(id));
+  if (known.length > 0 && namesAll && lostMembers.every((id) => known.includes(id))) return;
+  const found = known.length === 0 ? 'has no other members' : `has the other members ${known.join(', ')}`;
   const message = `lostMembers is [${lostMembers.join(', ')}]; the cluster of node ${self} ${found}, and each must be named`;
   throw new RaftNodeError('RAFT_NODE_OPTIONS_INVALID', message);
 }
