@@ -194,16 +194,20 @@ export class ActiveSegment {
     const path = `${directory}/${segmentFileName(baseOffset)}`;
     await directoryState.make();
     directoryState.hasHadSegments = true;
+    const index = new SegmentIndex(this.#context, path, true);
     const lease = await resources.files.acquire(path, this.#modeOf({ revision: 0 }, isSyncedByWrite));
     try {
       if ((await lease.file.size()) > 0) await empty(lease.file);
       if (!isSyncedByWrite) await disk.syncDirectory(directory);
+      await index.removeFiles();
+    } catch (thrown) {
+      // Closing the log closes only the files of its segments.
+      void resources.files.forget(path);
+      throw thrown;
     } finally {
       lease.release();
     }
     const nowMs = clock.wallTimeMs();
-    const index = new SegmentIndex(this.#context, path, true);
-    await index.removeFiles();
     const summary = {
       baseOffset,
       sizeBytes: 0,

@@ -108,7 +108,12 @@ async function openToWrite(
       await restoreClosedLog(journal, disk, options.directory);
     const recovered = await recoverLog(context, options);
     const log = new SegmentedLog(context, dependencies.observer ?? {}, recovered);
-    await log.settleRecovery(recovered);
+    try {
+      await log.settleRecovery(recovered);
+    } catch (thrown) {
+      for (const { path } of recovered.segments) void context.resources.files.forget(path);
+      throw thrown;
+    }
     return { log, recovery: recovered.report };
   } catch (thrown) {
     await claim?.release();

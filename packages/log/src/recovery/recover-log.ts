@@ -89,7 +89,13 @@ class Recovery {
     directoryState.mayHaveUnsyncedSize = directoryState.mayBeUnsynced;
     directoryState.wasFoundEmpty = !isNew && !directoryState.wasMade && names.every((name) => name.startsWith('lock'));
     const startOffset = this.#findStart(found);
-    await this.#readSegments(found);
+    try {
+      await this.#readSegments(found);
+    } catch (thrown) {
+      // The owner may move or replace these files before it opens the log again.
+      for (const { path } of found) void this.#context.resources.files.forget(path);
+      throw thrown;
+    }
     return {
       segments: this.#segments,
       startOffset,

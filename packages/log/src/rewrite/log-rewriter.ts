@@ -124,6 +124,8 @@ export class LogRewriter {
       this.#state.tail.forgetBefore(endOffset);
       this.#state.revision++;
       syncer.forget(sources);
+      // If they cannot be removed, their open files must not outlive the log.
+      for (const source of sources) this.#closeFiles(source);
       this.#leftovers.push(...sources);
       this.#context.counters.rewrittenSegments += sources.length;
       // Until the checkpoint is saved, both versions are on disk and a crash may keep either.
@@ -151,9 +153,8 @@ export class LogRewriter {
     const { disk, resources } = this.#context;
     for (let gone = this.#leftovers[0]; gone !== undefined; gone = this.#leftovers[0]) {
       const { path, index } = gone;
-      // Running reads continue: the file is closed after the last one.
-      void resources.files.forget(path);
-      index.shrink();
+      // A running read may have opened the file again.
+      this.#closeFiles(gone);
       // After a reset, a new segment may have the same name.
       const isTaken = [...this.#state.segments].some((segment) => segment.path === path);
       if (!isTaken) {
@@ -163,6 +164,12 @@ export class LogRewriter {
       }
       this.#leftovers.shift();
     }
+  }
+
+  #closeFiles({ path, index }: Segment): void {
+    // Running reads continue: the file is closed after the last one.
+    void this.#context.resources.files.forget(path);
+    index.shrink();
   }
 
   #requireOpen(): void {

@@ -33,14 +33,13 @@ export async function cutFile(context: LogContext, segment: Segment, sizeBytes: 
     } finally {
       await copy.close();
     }
-    await disk.rename(replacement, path);
+    // Whatever fails from here on, no later write may get the old file. It is closed after its last reader.
+    await disk.rename(replacement, path).finally(() => void resources.files.forget(path));
     await disk.syncDirectory(directory);
     resources.sentEnds.delete(path);
   } finally {
     lease.release();
   }
-  // Not awaited: the old file is closed after its last reader.
-  void resources.files.forget(path);
 }
 
 async function copyStart(from: DiskFile, to: DiskFile, sizeBytes: number): Promise<void> {

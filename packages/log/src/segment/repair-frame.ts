@@ -69,15 +69,17 @@ async function repairUpTo(context: LogContext, segment: Segment, badPosition: nu
   const file = await disk.open(segment.path, 'write');
   try {
     let firstOffset = segment.baseOffset;
-    for (let from = 0; ; ) {
+    for (let from = 0, repaired = -1; ; from = repaired) {
       const walker = new FrameWalker({ file, format, from, limit, windowBytes, whole: true });
       while ((await nextFrame(walker)) === 'frame' && walker.header.firstOffset === firstOffset) {
         if (walker.position >= badPosition) return true;
         firstOffset = walker.header.nextOffset;
       }
       const { position } = walker;
+      // On a read-only disk the repair has no effect, and the walk stops at the same position again.
+      if (position === repaired) return false;
       if (position > badPosition || !(await repairFrame(context, file, { position, limit, firstOffset }))) return false;
-      from = position;
+      repaired = position;
     }
   } finally {
     await file.close();

@@ -162,6 +162,7 @@ export class LogTruncator {
       const last = removed.at(-1);
       const startOffset = this.#state.segments.first?.baseOffset ?? last?.endOffset ?? 0;
       this.#state.startOffset = Math.max(this.#state.startOffset, startOffset);
+      this.#startUnsaved = true;
       if (removed.some(({ baseOffset }) => baseOffset === this.#state.durable?.baseOffset))
         this.#state.durable = undefined;
       this.#parts.syncer.forget(removed);
@@ -169,8 +170,13 @@ export class LogTruncator {
       this.#context.counters.removedSegments += count;
     }
     if (this.#leftovers.length === 0) return;
-    await this.#saveOnFullDisk();
-    await this.#removeLeftovers();
+    try {
+      await this.#saveOnFullDisk();
+      await this.#removeLeftovers();
+      this.#startUnsaved = false;
+    } finally {
+      for (const segment of this.#leftovers) this.#closeFiles(segment);
+    }
   }
 
   /** Saves the checkpoint before the files are removed, so that it never names a missing segment. */
@@ -219,10 +225,26 @@ export class LogTruncator {
     });
   }
 
-  async #removeFiles(segment: Segment): Promise<void> {
+  /** Removes the last one first, so that a crash leaves no gap. */
+  async #removeLast(segments: readonly Segment[]): Promise<void> {
+    this.#parts.syncer.forget(segments);
+    for (const segment of segments) this.#closeFiles(segment);
+    for (const segment of segments.toReversed()) await this.#removeFiles(segment);
+  }
+
+  /**
+   * Call it even if the segment's files cannot be removed. Recovery removes them then, and the pool would give the
+   * unlinked file to a new segment with the same name.
+   */
+  #closeFiles(segment: Segment): void {
     // Running reads continue: the file is closed after the last one.
     void this.#context.resources.files.forget(segment.path);
     segment.index.shrink();
+  }
+
+  async #removeFiles(segment: Segment): Promise<void> {
+    // A running read may have opened the file again.
+    this.#closeFiles(segment);
     await this.#context.disk.remove(segment.path);
     this.#context.resources.sentEnds.delete(segment.path);
     await segment.index.removeFiles();
@@ -283,8 +305,7 @@ export class LogTruncator {
       endOffset,
       new LogError('LOG_TRUNCATED', `the log in ${directory} was truncated at offset ${endOffset}`),
     );
-    this.#parts.syncer.forget(removed);
-    for (const gone of removed.reverse()) await this.#removeFiles(gone);
+    await this.#removeLast(removed);
     if (cut !== undefined) await segment.index.restart(segment, cut.position);
     // The index files must be gone first: an old index could point into frames that are written next.
     await disk.syncDirectory(directory);
@@ -302,8 +323,7 @@ export class LogTruncator {
       new LogError('LOG_TRUNCATED', `the log in ${directory} was reset to offset ${startOffset}`),
     );
     this.#state.startOffset = startOffset;
-    this.#parts.syncer.forget(removed);
-    for (const segment of removed.reverse()) await this.#removeFiles(segment);
+    await this.#removeLast(removed);
     // New segments may get the names of those that a failed retention has left.
     await this.#removeLeftovers();
     await disk.syncDirectory(directory);
