@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { stride } from './support/extent.ts';
 import { Bench, journalDirectory } from './support/journal-bench.ts';
 import { appendFrames } from './support/test-log.ts';
 
@@ -35,7 +36,7 @@ it('replays an entry that was written while the older entries of its log were re
 it.each(['its entries were released', 'an empty log had the directory'])(
   'never replays the frames of a destroyed log into a new one, after %s',
   async (between) => {
-    for (let step = 0; ; step++) {
+    for (let step = 0; ; step += stride) {
       const bench = await new Bench().start();
       const { clock } = bench;
       const [old, other] = [await bench.open('a'), await bench.open('other')];

@@ -1,6 +1,7 @@
 import { createLogResources, type Log, type LogOptions } from '@streambus/log';
 import { DiskError } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
+import { isExhaustive, stride } from './support/extent.ts';
 import { Bench } from './support/journal-bench.ts';
 import { appendFrames, bytesOf, createBench, directory, frame, offsetsIn, readAll } from './support/test-log.ts';
 
@@ -10,47 +11,50 @@ const policies: NonNullable<LogOptions['sync']>[] = [
 ];
 
 describe.each(policies)('with the sync policy $kind', (sync) => {
-  it.each([0, 1, 2])('keeps durable frames after a kill during a roll and %i clean restarts', async (restarts) => {
-    for (let step = 0; ; step++) {
-      let left = Number.POSITIVE_INFINITY;
-      let isAppending = false;
-      const { disk, clock, open } = createBench(1, {
-        syncsOnKill: false,
-        // Under an interval policy, the checkpoint is saved in the background and may be later than the new segment.
-        beforeOperation: ({ path }) => {
-          const isDelayed = sync.kind === 'interval' && isAppending && path.includes('log-checkpoint');
-          return isDelayed || left-- <= 0 ? new Promise(() => {}) : undefined;
-        },
-      });
-      const start = async (): Promise<Log> =>
-        (await open({ segmentBytes: 1024, sync }, { resources: createLogResources({ disk }) })).log;
-      const first = await start();
-      appendFrames(first, 1, 900);
-      first.note = 'first';
-      await clock.until(first.close());
+  it.each(isExhaustive ? [0, 1, 2] : [1])(
+    'keeps durable frames after a kill during a roll and %i clean restarts',
+    async (restarts) => {
+      for (let step = 0; ; step++) {
+        let left = Number.POSITIVE_INFINITY;
+        let isAppending = false;
+        const { disk, clock, open } = createBench(1, {
+          syncsOnKill: false,
+          // Under an interval policy, the checkpoint is saved in the background and may be later than the new segment.
+          beforeOperation: ({ path }) => {
+            const isDelayed = sync.kind === 'interval' && isAppending && path.includes('log-checkpoint');
+            return isDelayed || left-- <= 0 ? new Promise(() => {}) : undefined;
+          },
+        });
+        const start = async (): Promise<Log> =>
+          (await open({ segmentBytes: 1024, sync }, { resources: createLogResources({ disk }) })).log;
+        const first = await start();
+        appendFrames(first, 1, 900);
+        first.note = 'first';
+        await clock.until(first.close());
 
-      const killed = await start();
-      [left, isAppending] = [step, true];
-      appendFrames(killed, 1, 200);
-      await clock.advance(1);
-      if (left >= 0) break;
-      [left, isAppending] = [Number.POSITIVE_INFINITY, false];
-      disk.crash('none');
+        const killed = await start();
+        [left, isAppending] = [step, true];
+        appendFrames(killed, 1, 200);
+        await clock.advance(1);
+        if (left >= 0) break;
+        [left, isAppending] = [Number.POSITIVE_INFINITY, false];
+        disk.crash('none');
 
-      for (let restart = 0; restart < restarts; restart++) {
-        const idle = await start();
-        idle.note = `restart ${restart}`;
-        await clock.until(idle.close());
+        for (let restart = 0; restart < restarts; restart++) {
+          const idle = await start();
+          idle.note = `restart ${restart}`;
+          await clock.until(idle.close());
+        }
+        const log = await start();
+        isAppending = true;
+        const endOffset = appendFrames(log, 1, 200);
+        await clock.until(log.flush());
+        isAppending = false;
+        disk.crash('unsynced');
+        expect((await start()).endOffset, `step ${step}`).toBe(endOffset);
       }
-      const log = await start();
-      isAppending = true;
-      const endOffset = appendFrames(log, 1, 200);
-      await clock.until(log.flush());
-      isAppending = false;
-      disk.crash('unsynced');
-      expect((await start()).endOffset, `step ${step}`).toBe(endOffset);
-    }
-  });
+    },
+  );
 });
 
 it.each([false, true])(
@@ -196,35 +200,38 @@ it('has all frames or none after a reset was killed, and the next start has lost
 });
 
 describe.each(['dense', 'sparse'] as const)('with %s offsets', (offsets) => {
-  it.each([0, 1, 2])('leaves no gap if a truncation at %i is killed before compacted segments', async (offset) => {
-    for (let step = 0; ; step++) {
-      let left = Number.POSITIVE_INFINITY;
-      const { disk, clock, open } = createBench(1, {
-        syncsOnKill: false,
-        beforeOperation: () => (left-- <= 0 ? new Promise(() => {}) : undefined),
-      });
-      const start = async (): Promise<Log> => (await open({ segmentBytes: 1024, offsets })).log;
-      const killed = await start();
-      await clock.until(killed.whenDurable(appendFrames(killed, 10, 400)));
-      for (const fromOffset of [2, 6]) {
-        const rewrite = await killed.rewrite({ fromOffset, endOffset: fromOffset + 2 });
-        await rewrite?.write([fromOffset, fromOffset + 1].map((at) => bytesOf(frame(at).chunks)));
-        expect(await rewrite?.commit()).toBe(true);
+  it.each(isExhaustive ? [0, 1, 2] : [1])(
+    'leaves no gap if a truncation at %i is killed before compacted segments',
+    async (offset) => {
+      for (let step = 0; ; step += stride) {
+        let left = Number.POSITIVE_INFINITY;
+        const { disk, clock, open } = createBench(1, {
+          syncsOnKill: false,
+          beforeOperation: () => (left-- <= 0 ? new Promise(() => {}) : undefined),
+        });
+        const start = async (): Promise<Log> => (await open({ segmentBytes: 1024, offsets })).log;
+        const killed = await start();
+        await clock.until(killed.whenDurable(appendFrames(killed, 10, 400)));
+        for (const fromOffset of [2, 6]) {
+          const rewrite = await killed.rewrite({ fromOffset, endOffset: fromOffset + 2 });
+          await rewrite?.write([fromOffset, fromOffset + 1].map((at) => bytesOf(frame(at).chunks)));
+          expect(await rewrite?.commit()).toBe(true);
+        }
+        left = step;
+        killed.truncateSuffix(offset).catch(() => {});
+        await clock.advance(1);
+        if (left >= 0) {
+          expect(killed.endOffset).toBe(offset);
+          break;
+        }
+        left = Number.POSITIVE_INFINITY;
+        disk.crash('none');
+        const log = await start();
+        expect(log.endOffset, `step ${step}`).toBeGreaterThanOrEqual(offset);
+        expect(offsetsIn(await readAll(log)), `step ${step}`).toEqual([...Array(log.endOffset).keys()]);
       }
-      left = step;
-      killed.truncateSuffix(offset).catch(() => {});
-      await clock.advance(1);
-      if (left >= 0) {
-        expect(killed.endOffset).toBe(offset);
-        break;
-      }
-      left = Number.POSITIVE_INFINITY;
-      disk.crash('none');
-      const log = await start();
-      expect(log.endOffset, `step ${step}`).toBeGreaterThanOrEqual(offset);
-      expect(offsetsIn(await readAll(log)), `step ${step}`).toEqual([...Array(log.endOffset).keys()]);
-    }
-  });
+    },
+  );
 });
 
 it('syncs the name of an inherited segment before a closing mark names it', async () => {

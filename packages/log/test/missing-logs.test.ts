@@ -1,5 +1,6 @@
 import { type Log, moveDamagedPart } from '@streambus/log';
 import { describe, expect, it } from 'vitest';
+import { stride } from './support/extent.ts';
 import { Bench, journalDirectory } from './support/journal-bench.ts';
 
 const logDirectory = '/data/logs/a';
@@ -49,7 +50,7 @@ describe.each([logDirectory, segment])('entries whose %s is missing after a cras
   });
 
   it('survive a crash at any step of the starts', async () => {
-    for (let steps = 0, isCrashed = true; isCrashed; steps++) {
+    for (let steps = 0, isCrashed = true; isCrashed; steps += stride) {
       const bench = await crashAndHide(path);
       isCrashed = false;
       let left = steps;

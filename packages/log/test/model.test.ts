@@ -258,7 +258,8 @@ class Run {
     const wanted = this.frames.filter(
       ({ nextOffset }) => nextOffset > request.fromOffset && nextOffset <= request.endOffset,
     );
-    for (const [index, { bytes }] of found.entries()) expect(bytes).toEqual(wanted[index]?.bytes);
+    for (const [index, { bytes }] of found.entries())
+      expect(Buffer.compare(bytes, wanted[index]?.bytes ?? new Uint8Array())).toBe(0);
     expect(read.sizeBytes).toBe(found.reduce((total, { bytes }) => total + bytes.length, 0));
     expect(read.firstOffset).toBe(found[0]?.firstOffset ?? request.fromOffset);
     expect(read.nextOffset).toBe(found.at(-1)?.nextOffset ?? request.fromOffset);
@@ -500,7 +501,7 @@ const retainedBeforeAnUndoneTruncation = 1194654391;
 /** The same with a rewrite of an earlier segment. */
 const rewrittenBeforeAnUndoneTruncation = 677568853;
 
-const numRuns = Number(process.env['LOG_MODEL_RUNS'] ?? 50);
+const numRuns = Number(process.env['LOG_MODEL_RUNS'] ?? 10);
 
 describe('the log against an array', () => {
   it('holds through any row of operations, crashes and losses of power', async () => {

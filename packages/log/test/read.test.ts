@@ -1,5 +1,6 @@
 import { checksummedFrames, createLogResources, framesIn } from '@streambus/log';
 import { describe, expect, it } from 'vitest';
+import { stride } from './support/extent.ts';
 import { flipBit, namesIn, overwrite, segmentPath } from './support/files.ts';
 import { appendFrames, bytesOf, createBench, directory, frame, offsetsIn, readAll } from './support/test-log.ts';
 
@@ -342,7 +343,7 @@ describe('read: indexes are never believed', () => {
   it('damaged ones are rebuilt, at every byte', async () => {
     const bench = await closedLog();
     const size = (await bench.disk.stat(indexPath))?.sizeBytes ?? 0;
-    for (let position = 0; position < size; position += 3) {
+    for (let position = 0; position < size; position += 3 * stride) {
       await flipBit(bench.disk, indexPath, position);
       await expectToRead(bench, 1);
     }

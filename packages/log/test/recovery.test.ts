@@ -1,6 +1,7 @@
 import { encodeChecksummedFrame } from '@streambus/log';
 import { readWholeFile } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
+import { isExhaustive } from './support/extent.ts';
 import { flipBit, namesIn, overwrite, segmentPath } from './support/files.ts';
 import { appendFrames, createBench, directory, frame, offsetsIn, readAll, type TestBench } from './support/test-log.ts';
 
@@ -17,10 +18,19 @@ async function killedLog(): Promise<TestBench & { content: Uint8Array }> {
 
 const frameBytes = 52;
 
+/** Every position in the second frame, and in the first and the last those around the ends of the header and the frame. */
+function positionsBelow(end: number): number[] {
+  const isChosen = (position: number): boolean => {
+    const index = Math.floor(position / frameBytes);
+    return index === 1 || ((index === 0 || index >= 9) && [0, 1, 31, 32, 51].includes(position % frameBytes));
+  };
+  return [...Array(end).keys()].filter((position) => isExhaustive || isChosen(position));
+}
+
 describe('recovery: a torn tail is cut, reported, and the log goes on', () => {
   it('cut at every byte', async () => {
     const { content, disk, open, clock } = await killedLog();
-    for (let length = 0; length < content.length; length++) {
+    for (const length of positionsBelow(content.length)) {
       await overwrite(disk, segmentPath(0), content.subarray(0, length));
       await disk.remove(`${directory}/log-checkpoint`);
       const { log, recovery } = await open();
@@ -49,7 +59,7 @@ describe('recovery: a torn tail is cut, reported, and the log goes on', () => {
 
   it('zeros from every byte to the end, and zeros after the end', async () => {
     const { content, disk, open, clock } = await killedLog();
-    for (let from = 0; from <= content.length; from++) {
+    for (const from of positionsBelow(content.length + 1)) {
       const zeroed = new Uint8Array(content.length + 100);
       zeroed.set(content.subarray(0, from));
       await overwrite(disk, segmentPath(0), zeroed);
@@ -72,7 +82,7 @@ describe('recovery: a torn tail is cut, reported, and the log goes on', () => {
       lying,
       new Uint8Array([...lying, ...lying]),
     ]) {
-      await overwrite(disk, segmentPath(0), new Uint8Array([...content, ...garbage]));
+      await overwrite(disk, segmentPath(0), Buffer.concat([content, garbage]));
       await disk.remove(`${directory}/log-checkpoint`);
       const { log, recovery } = await open();
       expect(log.endOffset).toBe(10);
@@ -109,13 +119,13 @@ describe('recovery: a torn tail is cut, reported, and the log goes on', () => {
 describe('recovery: damage is refused, with file and byte, and nothing is changed', () => {
   it('a flipped bit anywhere but in the last frame', async () => {
     const { content, disk, open } = await killedLog();
-    for (let position = 0; position < content.length - frameBytes; position += 5) {
+    for (let position = 0; position < content.length - frameBytes; position += isExhaustive ? 5 : 11) {
       await overwrite(disk, segmentPath(0), content);
       await flipBit(disk, segmentPath(0), position, position % 8);
       const damaged = await readWholeFile(disk, segmentPath(0));
       const at = Math.floor(position / frameBytes) * frameBytes;
       await expect(open()).rejects.toMatchObject({ code: 'LOG_DAMAGED', file: segmentPath(0), position: at });
-      expect(await readWholeFile(disk, segmentPath(0))).toEqual(damaged);
+      expect(Buffer.compare(await readWholeFile(disk, segmentPath(0)), damaged)).toBe(0);
     }
   });
 
@@ -391,25 +401,26 @@ describe('recovery: reads no more than it must', () => {
     const header = frame(11, 900_000).chunks[0] as Uint8Array;
     const garbage = new Uint8Array(1_000_000);
     for (let at = 40; at + 32 < garbage.length; at += 32) garbage.set(header, at);
-    await overwrite(disk, segmentPath(0), new Uint8Array([...content, ...garbage]));
+    await overwrite(disk, segmentPath(0), Buffer.concat([content, garbage]));
     const before = disk.operationCounts.read;
     await expect(open()).rejects.toMatchObject({ code: 'LOG_DAMAGED', position: content.length });
     expect(disk.operationCounts.read - before).toBeLessThan(200);
   });
 
-  it('100,000 small frames with a few large reads', async () => {
+  it('many small frames with a few large reads', async () => {
+    const [count, maxReads] = isExhaustive ? [100_000, 40] : [10_000, 4];
     const { disk, open, clock } = createBench();
     const { log } = await open();
     const payload = [new Uint8Array(20)];
-    while (log.endOffset < 100_000) log.append(encodeChecksummedFrame({ firstOffset: log.endOffset, payload }));
+    while (log.endOffset < count) log.append(encodeChecksummedFrame({ firstOffset: log.endOffset, payload }));
     await clock.until(log.flush());
     disk.crash('none');
     await disk.remove(`${directory}/log-checkpoint`);
     const before = disk.operationCounts.read;
     const { log: again, recovery } = await open();
-    expect(again.endOffset).toBe(100_000);
-    expect(recovery.scannedBytes).toBe(100_000 * frameBytes);
-    expect(disk.operationCounts.read - before).toBeLessThan(40);
+    expect(again.endOffset).toBe(count);
+    expect(recovery.scannedBytes).toBe(count * frameBytes);
+    expect(disk.operationCounts.read - before).toBeLessThan(maxReads);
   });
 });
 

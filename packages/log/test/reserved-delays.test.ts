@@ -13,8 +13,8 @@ const segmentOf = ({ directory }: Log): string => `${directory}/0000000000000000
 describe.each([false, true])(
   'writes that are delayed with reserved space, wantsUnsyncedFrames %s',
   (wantsUnsyncedFrames) => {
-    async function start(shares = 2): Promise<{ bench: Bench; a: Log; b: Log }> {
-      const options = { segmentWriteDelayMs: delayMs, reservedBytes: shares * shareBytes, fileBytes: 2 ** 22 };
+    async function start(shares = 2, fileBytes = 2 ** 22): Promise<{ bench: Bench; a: Log; b: Log }> {
+      const options = { segmentWriteDelayMs: delayMs, reservedBytes: shares * shareBytes, fileBytes };
       const bench = await Object.assign(new Bench(1000, blockBytes), options, { wantsUnsyncedFrames }).start();
       const [a, b] = [await bench.open('a', { tailCacheBytes: 0 }), await bench.open('b', { tailCacheBytes: 0 })];
       // The first write fills the first block, and with the second one the log finds out which disk it is on.
@@ -73,10 +73,10 @@ describe.each([false, true])(
     });
 
     it('are synced before the journal reuses their entries', async () => {
-      const { bench, a, b } = await start();
+      const { bench, a, b } = await start(2, 2 ** 17);
       await fill(bench, a);
-      // Each group takes one of the 1,024 blocks of a file.
-      for (let group = 0; group < 2100; group++) await bench.append(b);
+      // Each group takes one of the 32 blocks of a file.
+      for (let group = 0; group < 70; group++) await bench.append(b);
       expect(await offsetsAfterCrash(bench, 'unsynced')).toEqual(upTo(7));
     });
 

@@ -1,4 +1,4 @@
-import type { Log, SyncPolicy } from '@streambus/log';
+import type { Log, LogObserver, SyncPolicy } from '@streambus/log';
 import { describe, expect, it } from 'vitest';
 import { flipBit, segmentPath } from './support/files.ts';
 import { appendFrames, createBench, frame, offsetsIn, readAll } from './support/test-log.ts';
@@ -83,4 +83,37 @@ describe.each(policies)('with $kind', (sync) => {
     }
     expect(offsetsIn(await clock.until(readAll((await open({ offsets: 'sparse' })).log)))).toEqual([0, 10]);
   });
+});
+
+it.each<[string, boolean, (log: Log) => unknown, LogObserver?]>([
+  ['a call waits for only the first', true, (log) => log.whenDurable(1).catch(() => {})],
+  ['only a change of the policy waits for them', true, (log) => log.configure({ sync: { kind: 'os' } })],
+  ['a call waits until they are durable', false, (log) => log.whenDurable(2).catch(() => {})],
+  ['a call waits until they are written', false, (log) => log.whenWritten(2).catch(() => {})],
+  ['there is an observer', false, () => {}, { onRejected() {} }],
+  [
+    'there is an observer, and the policy changes',
+    false,
+    (log) => log.configure({ sync: { kind: 'os' } }),
+    { onRejected() {} },
+  ],
+])('if %s, dropped frames fail the next append: %s', async (_, fails, wait, observer = {}) => {
+  const { open, disk, clock } = createBench();
+  const { log } = await open({}, { observer });
+  disk.failNext({ operation: 'write', code: 'DISK_FULL', pathIncludes: segmentPath(0) });
+  appendFrames(log, 2);
+  wait(log);
+  await clock.settle();
+  if (fails) expect(() => appendFrames(log, 1)).toThrow('dropped the frames from offset 0 on');
+  expect(appendFrames(log, 1)).toBe(1);
+});
+
+it.each([false, true])('a failed background sync fails the closing unless it was reported (%s)', async (isReported) => {
+  const { open, disk, clock } = createBench();
+  const { log } = await open({ sync: { kind: 'interval', intervalMs: 5 } });
+  disk.failNext({ operation: 'sync', code: 'DISK_IO', pathIncludes: segmentPath(0) });
+  appendFrames(log, 1);
+  await clock.advance(5);
+  if (isReported) await expect(log.whenDurable(1)).rejects.toBe(log.failure);
+  expect(await log.close().catch(({ code }) => code)).toBe(isReported ? undefined : 'LOG_FAILED');
 });

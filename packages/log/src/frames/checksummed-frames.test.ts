@@ -58,3 +58,15 @@ describe('checksummed frames', () => {
     }
   });
 });
+
+it.each([
+  ['another mark', 4, 0],
+  ['a size below that of a header', 8, 31],
+  ['no offsets', 12, 0],
+  ['a negative offset', 16, -1],
+])('a header with %s is refused without its checksum', (_, position, value) => {
+  const bytes = Buffer.concat(encodeChecksummedFrame({ firstOffset: 0, payload: [] }).chunks);
+  expect(checksummedFrames.readHeader(bytes, 0, createFrameHeader())).toBe(true);
+  bytes.writeInt32BE(value, position);
+  expect(checksummedFrames.readHeader(bytes, 0, createFrameHeader())).toBe(false);
+});

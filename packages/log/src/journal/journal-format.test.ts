@@ -64,3 +64,22 @@ it('skips a damaged group, wherever it is damaged, and reads the others', () => 
     { numRuns: 50 },
   );
 });
+
+it.each([
+  [4014, 4096],
+  [4015, 4096],
+  [4016, 8192],
+])('pads a group with %i bytes of data and a secret with zeros to %i bytes', (sizeBytes, paddedBytes) => {
+  const chunks = [new Uint8Array(10), new Uint8Array(sizeBytes - 10)];
+  const entry = { name: Uint8Array.of(97), baseOffset: 0, position: 0, obsoleteUpTo: 0, chunks, sizeBytes };
+  const group = { sequence: 1, releasedUpTo: 0, entries: [entry] };
+  const file = new Uint8Array(sizeOf(group)).fill(7);
+  encodeJournalGroup(group, file, new Uint8Array(16));
+  expect(
+    Array.from(
+      journalGroupsIn(file, () => true),
+      (found) => found.paddedBytes,
+    ),
+  ).toEqual([paddedBytes]);
+  expect([file.length, file.includes(7, 4)]).toEqual([paddedBytes, false]);
+});

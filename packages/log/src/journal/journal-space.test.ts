@@ -56,3 +56,18 @@ it('begins with the other file when one has entries of many logs', () => {
   expect(places.map((place) => place?.file)).toEqual([0, 0, 0, 0, 0, 1]);
   expect(places.at(-1)?.toRelease).toEqual([0, 1, 2, 3, 4]);
 });
+
+it('releases a log only in the older file, and forgets it in both', () => {
+  const space = new JournalSpace<number>(limits);
+  expect(space.place(101)).toBeUndefined();
+  for (const logs of [
+    [1, 2, 3],
+    [1, 2, 4],
+  ])
+    space.written(space.place(100) ?? expect.unreachable(), 100, logs);
+  space.release(1);
+  space.forget(2);
+  expect([space.logs, space.hasCapacity(1)]).toEqual([new Set([1, 3, 4]), false]);
+  space.release(3);
+  expect([space.place(1), space.releasedUpTo]).toEqual([{ file: 0, position: 0, sequence: 3, toRelease: [1, 4] }, 1]);
+});

@@ -1,5 +1,5 @@
 import { crc32c } from '@streambus/runtime/crc32c';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { writeUint32 } from '../frames/big-endian.ts';
 import { journalIdOf } from './journal-files.ts';
 import { encodeJournalGroup, type JournalEntry, journalBlockBytes, journalGroupsIn } from './journal-format.ts';
@@ -67,4 +67,34 @@ describe('a journal of an earlier version', () => {
     writeUint32(forged, 0, crc32c(forged.subarray(4, Buffer.from(forged).readUint32BE(8))));
     expect(sequences([block(1, 0), forged])).toEqual([1]);
   });
+});
+
+it('reports a gap as damage only before the latest group of all', () => {
+  const isDamaged = (...files: readonly (readonly number[])[]): boolean => {
+    const onDamage = vi.fn();
+    const blockOf = (sequence: number): Uint8Array => (sequence === 0 ? damaged : block(sequence, 0, secret));
+    neededGroups(
+      id,
+      files.map((file) => Buffer.concat(file.map(blockOf))),
+      onDamage,
+    );
+    return onDamage.mock.calls.length > 0;
+  };
+  expect([isDamaged([1, 0, 3]), isDamaged([1, 2], [0, 4])]).toEqual([true, true]);
+  expect([isDamaged([1, 2, 0]), isDamaged([0, 2], [3, 4]), isDamaged([6, 0, 3], [4, 5])]).toEqual([
+    false,
+    false,
+    false,
+  ]);
+});
+
+it.each([
+  ['data of its last entry', 32, 11],
+  ['name of its last entry', 56, 2],
+  ['mark', 4, 0],
+])('ignores a group with a valid checksum and a wrong size or value for the %s', (_, position, value) => {
+  const forged = block(2, 0);
+  writeUint32(forged, position, value);
+  writeUint32(forged, 0, crc32c(forged.subarray(4, Buffer.from(forged).readUint32BE(8))));
+  expect(sequences([block(1, 0), forged])).toEqual([1]);
 });

@@ -5,6 +5,7 @@ import { MemoryBudget } from '../resources/memory-budget.ts';
 import { LogTail } from './log-tail.ts';
 
 const seed = Number(process.env['TEST_SEED'] ?? 1);
+const steps = process.env['LOG_EXHAUSTIVE'] === '1' ? 500 : 200;
 
 interface Frame {
   readonly bytes: Buffer;
@@ -36,7 +37,7 @@ it.each([
   let written: Frame[] = [];
   let queued: Frame[] = [];
   let endOffset = 0;
-  for (let step = 0; step < 500; step++) {
+  for (let step = 0; step < steps; step++) {
     for (let count = random.below(6); count > 0; count--) {
       const bytes = Buffer.alloc(1 + random.below(options.maxFrameBytes), `${step}.${count} `);
       const firstOffset = endOffset + random.below(2);

@@ -26,3 +26,9 @@ describe('what retention removes', () => {
   });
   it('what lies wholly below the start', () => expect(countRemovable(segments, 500, 25, { nowMs: 0 })).toBe(2));
 });
+
+it('keeps a segment of exactly the retention time, and removes one that ends at the start', () => {
+  const fromZero = segments.slice(0, 1).map((segment) => ({ ...segment, maxTimestampMs: 0 }));
+  expect([10, 11].map((nowMs) => countRemovable(fromZero, 500, 0, { nowMs, retentionMs: 10 }))).toEqual([0, 1]);
+  expect([9, 10].map((startOffset) => countRemovable(segments, 500, startOffset, { nowMs: 0 }))).toEqual([0, 1]);
+});

@@ -52,7 +52,11 @@ export function createBench(seed = 1, options: MemoryDiskOptions = {}): TestBenc
 
 /** A frame of so many offsets, whose payload tells where it belongs. */
 export function frame(firstOffset: number, payloadBytes = 20, count = 1, timestampMs = -1): AppendFrame {
-  const payload = new Uint8Array(payloadBytes).map((_, index) => 1 + ((firstOffset * 31 + index * 7) % 251));
+  const payload = new Uint8Array(payloadBytes);
+  const period = 251;
+  for (let index = 0; index < Math.min(period, payloadBytes); index++)
+    payload[index] = 1 + ((firstOffset * 31 + index * 7) % period);
+  for (let filled = period; filled < payloadBytes; filled *= 2) payload.copyWithin(filled, 0, filled);
   return encodeChecksummedFrame({ firstOffset, count, timestampMs, payload: [payload] });
 }
 
@@ -107,7 +111,8 @@ export function diskOfOneLife(disk: MemoryDisk): Disk {
   };
   const wrapped = (file: DiskFile): DiskFile =>
     guarded(file, alive, {
-      write: (chunks: readonly Uint8Array[], position: number) => file.write([bytesOf(chunks)], position),
+      write: (chunks: readonly Uint8Array[], position: number) =>
+        file.write(chunks.length === 1 ? chunks : [Buffer.concat(chunks)], position),
     });
   return guarded(disk, alive, {
     open: async (path: string, mode: DiskOpenMode) => wrapped(await disk.open(path, mode)),

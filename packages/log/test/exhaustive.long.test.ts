@@ -1,0 +1,18 @@
+process.env['LOG_EXHAUSTIVE'] ??= '1';
+await import('./steps-append.test.ts');
+await import('./steps-closing.test.ts');
+await import('./steps-journal.test.ts');
+await import('./steps-recovery.test.ts');
+await import('./steps-replay.test.ts');
+await import('./steps-rewrite.test.ts');
+await import('./steps-truncation.test.ts');
+await import('./recovery.test.ts');
+await import('./stored-reads.test.ts');
+await import('./killed-process.test.ts');
+await import('./missing-logs.test.ts');
+await import('./journal-reopening.test.ts');
+await import('./journal-races.test.ts');
+await import('./delayed-writes.test.ts');
+await import('./read.test.ts');
+await import('./sharing.test.ts');
+await import('../src/state/log-tail.test.ts');
