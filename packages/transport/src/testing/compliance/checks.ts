@@ -1,3 +1,5 @@
+import { isUint8Array } from '@streambus/runtime';
+
 /** Thrown when a transport fails a compliance case. */
 class ComplianceError extends Error {
   override readonly name = 'ComplianceError';
@@ -15,7 +17,7 @@ export function checkEqual(actual: unknown, expected: unknown, what: string): vo
 }
 
 export function checkBytes(actual: Uint8Array | undefined, expected: Uint8Array, what: string): void {
-  if (actual instanceof Uint8Array && Buffer.compare(actual, expected) === 0) return;
+  if (isUint8Array(actual) && Buffer.compare(actual, expected) === 0) return;
   const differsAt = expected.findIndex((byte, at) => byte !== actual?.[at]);
   if (actual?.length === expected.length && differsAt < 0) return;
   throw new ComplianceError(
