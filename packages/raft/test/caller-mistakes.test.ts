@@ -145,6 +145,22 @@ describe('the membership at a start after the snapshot', () => {
     expect(() => votersOf(storage, 3, { strict: true })).toThrow(invalidOptions);
   });
 
+  it.each([true, false])('does not repeat a change that the snapshot covers (snapshotIndex: %s)', (hasIndex) => {
+    const storage = storageOf(growth);
+    // The application has cancelled the first change.
+    storage.createSnapshot(logIndex(2), members(1), emptyBytes);
+    const { hardState, confState } = storage.initialState();
+    if (!hasIndex) storage.initialState = () => ({ hardState, confState });
+    expect(votersOf(storage, 3)).toEqual([1, 3]);
+  });
+
+  it('asks for no snapshot if the log has no change after it', () => {
+    const storage = storageOf([...growth, normal]);
+    storage.createSnapshot(logIndex(3), members(1, 2, 3), emptyBytes);
+    const snapshot = vi.spyOn(storage, 'snapshot');
+    expect([votersOf(storage, 4), snapshot.mock.calls]).toEqual([[1, 2, 3], []]);
+  });
+
   it('needs no warning if the changes undo each other', () => {
     expect(votersOf(storageOf([change(addNode, 2), change(removeNode, 2)].map(encodeConfChange)), 3)).toEqual([1]);
     expect(warnings).toEqual([]);
@@ -247,6 +263,13 @@ it('a frozen leader that is given its missed ticks first serves no read from its
 });
 
 it.each<[string, (raft: Raft) => unknown]>([
+  ['random of createRaft is missing', () => createRaft({} as never, { storage: storageOf([]) } as never)],
+  ['context is "hi"', (raft) => raft.readIndex('hi' as never)],
+  ['to is "2"', (raft) => raft.transferLeadership('2' as never)],
+  ['id is "2"', (raft) => raft.reportUnreachable('2' as never)],
+  ['id is "3"', (raft) => raft.reportSnapshot('3' as never, 'failed')],
+  ['status is "done"', (raft) => raft.reportSnapshot(nodeId(2), 'done' as never)],
+  ['change is "hi"', (raft) => raft.applyConfChange('hi' as never)],
   ['data[1] is "hi"', (raft) => raft.propose([emptyBytes, 'hi' as never])],
   ['change.changes[0].type is missing', (raft) => raft.proposeConfChange(change(undefined as never, 2))],
   ['message.context is an object', (raft) => raft.step(JSON.parse(JSON.stringify(createMessage({ type: 3 }))))],

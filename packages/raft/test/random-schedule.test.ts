@@ -6,7 +6,7 @@ import { Figures } from './schedules/figures.ts';
 import { possibleCombinations, refusedCombinations, scheduleOfSeed } from './schedules/schedule-of-seed.ts';
 
 /** The long test runs more seeds, and fresh ones. So few must be fixed to inject every kind of fault. */
-const schedules = Number(process.env['RAFT_SCHEDULES'] ?? 240);
+const schedules = Number(process.env['RAFT_SCHEDULES'] ?? 168);
 const testSeed = Number(process.env['RAFT_SCHEDULE_SEED'] ?? 0);
 /** A multiple of the number of combinations, because a seed selects its combination by the remainder. */
 const firstSeed = (testSeed % 2 ** 24) * possibleCombinations.length;
@@ -63,7 +63,7 @@ describe(`five safety properties after each of 200 steps, and convergence, in ${
 
 describe('a random schedule', () => {
   it('of one node is safe too', () => {
-    for (let seed = 1; seed <= 40; seed += 1) {
+    for (let seed = 1; seed <= Math.min(40, schedules / 12); seed += 1) {
       const { raft } = scheduleOfSeed(seed);
       expect(runRandomSchedule({ seed, voters: 1, steps: 200, ...(raft && { raft }) }).converged).toBe(true);
     }

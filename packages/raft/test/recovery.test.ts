@@ -118,6 +118,12 @@ describe('a node whose crash lost the commit index of its last entries', () => {
     expect(raft).toMatchObject({ commit: 1, role: 'preCandidate' });
   });
 
+  it('commits the second of three changes', () => {
+    const raft = start(storageOf([adding(4), adding(5), adding(6), normal], 1));
+    raft.campaign();
+    expect(raft).toMatchObject({ commit: 3, role: 'follower' });
+  });
+
   it('infers nothing from changes that arrive while it runs', () => {
     const raft = start(storageOf([], 1));
     receive(raft, { type: MessageType.append, index: logIndex(1), logTerm: term(1), entries: entriesOf(twoChanges) });
@@ -213,6 +219,18 @@ describe('a member with the id of a local thread', () => {
     cluster.settle();
     expect(raft.status().confState).toEqual(members(1));
     expect(storage.initialState().hardState.vote).toBe(1);
+  });
+
+  it.each([
+    [addNode, localApplyThread, false],
+    [addLearnerNode, localApplyThread, false],
+    [removeNode, localApplyThread, true],
+    [addNode, 4, true],
+    [addLearnerNode, 4, true],
+  ] as const)('is refused only as a new member: change type %i, node %i', (type, id, isAdmitted) => {
+    const leader = createMemoryCluster({ voters: 1, seed: 1, raft: { asyncStorageWrites: true } }).elect(1);
+    leader.raft.proposeConfChange(change(type, id));
+    expect(leader.log().at(-1)?.type).toBe(isAdmitted ? EntryType.confChangeV2 : EntryType.normal);
   });
 
   it('causes a warning in a stored membership and in a new one', () => {

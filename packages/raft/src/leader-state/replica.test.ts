@@ -56,6 +56,14 @@ describe('a replica that is probed', () => {
     expect(replica.allowance).toBe('entries');
   });
 
+  it('streams from index 0 only if that was the guess, and is not paused by being unreachable', () => {
+    const replica = probing();
+    replica.becameUnreachable(0);
+    expect([replica.acknowledged(at(0), first, at(0)), replica.allowance]).toEqual(['nothingNew', 'entries']);
+    replica.rejected(at(10), at(0));
+    expect(replica.acknowledged(at(0), first, at(0))).toBe('stored');
+  });
+
   it('follows a hint, goes back at least one entry, and ignores an outdated rejection', () => {
     const replica = probing();
     send(replica, 1);
@@ -135,6 +143,14 @@ describe('a replica that awaits a snapshot', () => {
     expect(replica.status(false)).toMatchObject({ state: 'probe', next, paused: true, pendingSnapshot: 0 });
     replica.answeredHeartbeat(1, at(10));
     expect(replica.allowance).toBe('entries');
+  });
+
+  it('keeps waiting after a repeated acknowledgement, and continues after one that passes the snapshot', () => {
+    const replica = awaitingSnapshot();
+    const acknowledge = () => replica.acknowledged(at(22), at(30), at(20));
+    expect([acknowledge(), acknowledge()]).toEqual(['stored', 'nothingNew']);
+    replica.snapshotEnded('finished', 0);
+    expect(replica.status(false)).toMatchObject({ state: 'probe', match: 22, next: 23 });
   });
 
   it('cannot be sent one that is behind its log', () => {

@@ -66,6 +66,65 @@ describe('a log window', () => {
     expect(log.offerEntries()).toEqual(entriesFrom(3, [2, 2]));
   });
 
+  it('offers each entry once, and keeps those that a late or partial receipt does not cover', () => {
+    const { storage, log } = logOf([1], [1, 1]);
+    storage.append(log.offerEntries());
+    log.append(entriesFrom(4, [2]));
+    for (const index of [2, 1]) log.confirmEntries(at(index), term(1));
+    expect([log.durable, log.hasUnoffered, indexesOf(log.offerEntries()), log.hasUnoffered]).toEqual([
+      2,
+      true,
+      [4],
+      false,
+    ]);
+    log.replaceWith(snapshotAt(3, 3));
+    log.offerSnapshot();
+    log.append(entriesFrom(4, [3]));
+    expect([log.offerEntries(), log.hasUnoffered]).toEqual([entriesFrom(4, [3]), false]);
+  });
+
+  it('does not change the array of an append, which may be delivered again', () => {
+    const { log } = logOf([1]);
+    const entries = entriesFrom(2, [1]);
+    log.merge(entries);
+    log.merge(entriesFrom(3, [1]));
+    expect(indexesOf(entries)).toEqual([2]);
+  });
+
+  it.each([1, 40, noLimit])(
+    'finds the membership changes of both formats in every range, with pages of %i bytes',
+    (pageBytes) => {
+      const { log } = logOf([]);
+      const types = [EntryType.confChange, EntryType.normal, EntryType.confChangeV2, EntryType.confChange];
+      log.append(
+        types.map((type, offset) => ({ type, index: at(1 + offset), term: term(1), data: new Uint8Array(10) })),
+      );
+      for (const from of [1, 2, 3, 4, 5]) {
+        for (const to of [1, 2, 3, 4]) {
+          expect(indexesOf(log.changesIn(at(from), at(to), pageBytes))).toEqual(
+            [1, 3, 4].filter((index) => index >= from && index <= to),
+          );
+        }
+      }
+    },
+  );
+
+  it('returns exactly the requested range, on both sides of the durable index', () => {
+    const { log } = logOf([1, 1], [1, 1, 1]);
+    const all = [1, 2, 3, 4, 5];
+    for (const from of all) {
+      for (const to of all.slice(from - 1))
+        expect(indexesOf(log.page(at(from), at(to), noLimit))).toEqual(all.slice(from - 1, to));
+    }
+  });
+
+  it('does not offer entries that are confirmed', () => {
+    const { log } = logOf([1], [1, 1, 1]);
+    expect(log.hasUnoffered).toBe(true);
+    log.confirmEntries(at(2), term(1));
+    expect(indexesOf(log.offerEntries())).toEqual([3, 4]);
+  });
+
   it('finds the bounds of the worked example for conflict hints', () => {
     const leader = logOf([1, 1, 3, 3, 3, 3, 5, 5, 5]).log;
     const follower = logOf([1, 1, 2, 2, 4, 4, 4]).log;
@@ -187,6 +246,18 @@ describe('the feed of committed entries', () => {
     expect(feed.canRelease).toBe(false);
     feed.confirm(at(1), size);
     expect(feed.canRelease).toBe(true);
+  });
+
+  it('adds up outstanding releases, and gains no room from a duplicate or late report', () => {
+    const { log } = logOf([1, 1, 1, 1, 1, 1]);
+    const feed = new ApplyFeed(log, at(0), { asyncStorageWrites: true, maxCommittedBytesPerReady: 2 * size });
+    const releasedAt = (commit: number): number[] => {
+      log.raiseCommit(at(commit));
+      return indexesOf(feed.release()?.entries);
+    };
+    expect([1, 2, 3].map(releasedAt)).toEqual([[1], [2], []]);
+    for (const index of [2, 1, 1]) feed.confirm(at(index), size);
+    expect([feed.applied, releasedAt(6), releasedAt(6)]).toEqual([2, [3, 4], []]);
   });
 
   it('waits until entries are durable in the asynchronous mode', () => {

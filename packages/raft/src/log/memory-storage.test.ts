@@ -79,6 +79,41 @@ describe('MemoryStorage', () => {
     expect([storage.firstIndex(), storage.lastIndex(), storage.term(logIndex(3))]).toEqual([3, 4, 2]);
   });
 
+  it('takes a snapshot with the term of its own entry, and no older one after it', () => {
+    const storage = new MemoryStorage();
+    storage.append([entryOf(1), entryOf(2, 2), entryOf(3, 3)]);
+    const data = Uint8Array.of(7);
+    expect(storage.createSnapshot(logIndex(2), members, data)).toEqual({
+      data,
+      metadata: { index: 2, term: 2, confState: members },
+    });
+    expect(() => storage.createSnapshot(logIndex(1), members, data)).toThrow('storage has one at 2');
+    expect(storage.initialState()).toMatchObject({ snapshotIndex: 2, confState: members });
+  });
+
+  it('accepts a first membership at index 0', () => {
+    const storage = new MemoryStorage({
+      data: emptyBytes,
+      metadata: { index: logIndex(0), term: term(0), confState: members },
+    });
+    expect(storage.initialState().confState).toEqual(members);
+  });
+
+  it('refuses a wrong argument before it stores anything', () => {
+    const storage = createFilled(3);
+    const wrong = '2' as never;
+    const calls = [
+      () => storage.setHardState(wrong),
+      () => storage.applySnapshot(wrong),
+      () => storage.compact(wrong),
+      () => storage.createSnapshot(wrong, members, emptyBytes),
+      () => storage.createSnapshot(logIndex(2), wrong, emptyBytes),
+      () => storage.createSnapshot(logIndex(2), members, wrong),
+    ];
+    for (const call of calls) expect(call).toThrow('; it must be');
+    expect([storage.initialState(), storage.firstIndex()]).toEqual([new MemoryStorage().initialState(), 1]);
+  });
+
   it('refuses a gap', () => {
     expect(() => createFilled(3).append([entryOf(5)])).toThrow('would leave a gap');
   });

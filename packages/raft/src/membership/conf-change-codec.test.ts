@@ -43,6 +43,13 @@ describe('membership changes as bytes', () => {
     expect([...v2.data]).toEqual([0x08, 2, 0x12, 4, 0x08, 3, 0x10, 2, 0x1a, 1, 0xab]);
   });
 
+  it('have no field for an empty context, and two bytes for the number 128', () => {
+    const older = { id: 127, type: ConfChangeType.addNode, nodeId: nodeId(128), context: emptyBytes };
+    expect([...encodeConfChange(older).data]).toEqual([0x08, 127, 0x10, 0, 0x18, 0x80, 1]);
+    expect(decodeConfChange(encodeConfChange(older))).toEqual(older);
+    expect([...encodeConfChange({ transition: 0, changes: [], context: emptyBytes }).data]).toEqual([0x08, 0]);
+  });
+
   it('are no bytes at all for the change that a leader leaves a joint configuration with', () => {
     const change = decodeConfChange({ type: EntryType.confChangeV2, data: emptyBytes });
     expect(change).toEqual({ transition: ConfChangeTransition.auto, changes: [], context: emptyBytes });
@@ -53,8 +60,10 @@ describe('membership changes as bytes', () => {
     const addsNode7 = { type: ConfChangeType.addNode, nodeId: 7 };
     const older = Uint8Array.of(...unknown, 0x18, 7);
     expect(decodeConfChange({ type: EntryType.confChange, data: older })).toMatchObject(addsNode7);
-    const newer = Uint8Array.of(...unknown, 0x12, 4, ...unknown, 0x10, 7);
-    expect(decodeConfChange({ type: EntryType.confChangeV2, data: newer })).toMatchObject({ changes: [addsNode7] });
+    const newer = Uint8Array.of(...unknown, 0x12, 4, ...unknown, 0x10, 7, 0x12, 2, ...unknown);
+    expect(decodeConfChange({ type: EntryType.confChangeV2, data: newer })).toMatchObject({
+      changes: [addsNode7, { nodeId: 0 }],
+    });
   });
 
   it('are absent from a normal entry', () => {
@@ -65,6 +74,9 @@ describe('membership changes as bytes', () => {
     { name: 'a varint without an end', bytes: [0x08, 0x80] },
     { name: 'a field past the end', bytes: [0x1a, 9, 1] },
     { name: 'an unknown wire type', bytes: [0x0d, 0, 0, 0, 0] },
+    { name: 'an unknown wire type in an unknown field', bytes: [0x4d, 0] },
+    { name: 'an unknown wire type at the end', bytes: [0x4d] },
+    { name: 'a varint of nine bytes', bytes: [0x08, ...Array<number>(8).fill(0x80), 0] },
     { name: 'an unknown transition', bytes: [0x08, 9] },
     { name: 'an unknown type', bytes: [0x12, 2, 0x08, 4] },
     { name: 'bytes in place of a number', bytes: [0x0a, 0] },

@@ -21,13 +21,15 @@ const change = (type: ConfChangeType, id: number): ConfChangeSingle => ({ type, 
 const enter = (...changes: ConfChangeSingle[]): MembershipStep => ({ kind: 'enter', changes, autoLeave: true });
 const simple = (single: ConfChangeSingle): MembershipStep => ({ kind: 'simple', changes: [single] });
 
-const nodes = ids(1, 2, 3, 4, 5);
+/** The long test has five. */
+const size = Number(process.env['RAFT_MEMBERS'] ?? 4);
+const nodes = ids(1, 2, 3, 4, 5).slice(0, size);
 const singles = nodes.flatMap((id) =>
   [addNode, addLearnerNode, removeNode, updateNode].map((type) => change(type, id)),
 );
 
-/** Every membership in which each of five nodes is a voter, a learner or absent, with at least one voter. */
-const memberships = Array.from({ length: 3 ** 5 }, (_, code) => {
+/** Every membership in which each node is a voter, a learner or absent, with at least one voter. */
+const memberships = Array.from({ length: 3 ** size }, (_, code) => {
   const having = (digit: number): NodeId[] => nodes.filter((id) => Math.floor(code / 3 ** (id - 1)) % 3 === digit);
   return toMembership(createConfState(having(1), having(2)));
 }).filter(({ voters }) => voters.length > 0);
@@ -44,7 +46,7 @@ function requested(before: ConfState, changes: readonly ConfChangeSingle[]): Con
 
 /** Whether there is no way to split the nodes into a quorum of `a` and a quorum of `b`. */
 function quorumsOverlap(a: ConfState, b: ConfState): boolean {
-  for (let split = 0; split < 2 ** 5; split += 1) {
+  for (let split = 0; split < 2 ** size; split += 1) {
     const isLeft = (id: NodeId): boolean => ((split >> (id - 1)) & 1) === 1;
     if (isQuorum(a, isLeft) && isQuorum(b, (id) => !isLeft(id))) return false;
   }
@@ -57,7 +59,7 @@ function accepted(before: Membership, step: MembershipStep): Membership {
   return after;
 }
 
-describe('in every membership of five nodes', () => {
+describe(`in every membership of ${size} nodes`, () => {
   it('each simple change gives the requested roles, keeps a voter, and keeps quorums overlapping', () => {
     const wrong = memberships.flatMap((before) =>
       singles.flatMap((single) => {

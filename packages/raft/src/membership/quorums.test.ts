@@ -2,12 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { logIndex, type NodeId, nodeId, noLimit } from '../types/identifiers.ts';
 import { isQuorum, outcomeOf, quorumIndex, type Voters } from './quorums.ts';
 
-/** Every pair of sets of up to five voters, in every overlap. Ids are interchangeable, so only sizes matter. */
+/** The long test has five. */
+const size = Number(process.env['RAFT_MEMBERS'] ?? 4);
+
+/** Every pair of sets of up to `size` voters, in every overlap. Ids are interchangeable, so only sizes matter. */
 function* allVoterSets(): Generator<Voters & { readonly nodes: number }> {
   const range = (first: number, count: number): NodeId[] =>
     Array.from({ length: count }, (_, offset) => nodeId(first + offset));
-  for (let incoming = 0; incoming <= 5; incoming += 1) {
-    for (let outgoing = 0; outgoing <= 5; outgoing += 1) {
+  for (let incoming = 0; incoming <= size; incoming += 1) {
+    for (let outgoing = 0; outgoing <= size; outgoing += 1) {
       for (let shared = 0; shared <= Math.min(incoming, outgoing); shared += 1) {
         const votersOutgoing = range(incoming - shared + 1, outgoing);
         yield { voters: range(1, incoming), votersOutgoing, nodes: incoming + outgoing - shared };
@@ -34,7 +37,7 @@ function bothHalves({ voters, votersOutgoing }: Voters, agrees: (id: NodeId) => 
   return [voters, votersOutgoing].every((ids) => ids.length === 0 || lead(ids) > 0);
 }
 
-describe('for up to five incoming and five outgoing voters', () => {
+describe(`for up to ${size} incoming and ${size} outgoing voters`, () => {
   it('the quorum index is the highest that both halves have reached', () => {
     const failures = forEveryAssignment((voters, reached) => {
       const expected = [noLimit, 2, 1, 0].find((index) => bothHalves(voters, (id) => reached(id) >= index));

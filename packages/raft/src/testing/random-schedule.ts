@@ -19,8 +19,9 @@ import { SafetyCheck } from './safety-check.ts';
 
 /**
  * Breaks a cluster at random (messages delayed, reordered, duplicated and lost; nodes stopped and restarted; links cut;
- * logs compacted; leadership transferred), then heals it and requires that it converges. The safety properties and the
- * freshness of reads are checked after every step.
+ * logs compacted; leadership transferred), then heals the network. A majority has to commit an entry while the other
+ * nodes stay down, and after their restart the cluster has to converge. The safety properties and the freshness of
+ * reads are checked after every step.
  *
  * With `membershipChanges`, nodes also miss several changes, and catch up with a slow apply thread or a crash in the
  * middle of a write. At the end, changes are interrupted, and a quorum has to elect a leader while one node stays down.
@@ -122,7 +123,9 @@ class Schedule {
     if (this.#faults.duplicate > 0) this.#replayRead(this.#pick(cluster.nodes));
     this.#heal();
     for (const node of cluster.nodes) if (!node.running) cluster.restart(node.id);
-    const recoveryTicks = cluster.tickUntil(() => hasConverged(cluster) || this.#isStuck(), maxRecoveryTicks);
+    const ticksWithoutMinority = this.#commitWithoutMinority();
+    const recoveryTicks =
+      ticksWithoutMinority + cluster.tickUntil(() => hasConverged(cluster) || this.#isStuck(), maxRecoveryTicks);
     this.#safety.check();
     const leader = cluster.leader();
     return {
@@ -134,6 +137,29 @@ class Schedule {
       recoveryTicks,
       converged: hasConverged(cluster),
     };
+  }
+
+  /**
+   * Keeps the largest minority down until the others have a leader that commits a new entry.
+   *
+   * @returns the ticks it took
+   */
+  #commitWithoutMinority(): number {
+    const cluster = this.#cluster;
+    const before = Math.max(...cluster.nodes.map(({ raft }) => raft.commit));
+    const down = new Set<NodeId>();
+    while (2 * (down.size + 1) < this.#options.voters) down.add(this.#pick(cluster.nodes).id);
+    for (const id of down) cluster.crash(id);
+    const ticks = cluster.tickUntil(() => {
+      const leader = cluster.leader();
+      if (leader !== undefined && leader.raft.commit > before) return true;
+      if (leader !== undefined && leader.lastIndex <= before) this.#propose(leader);
+      // After membership changes, the same nodes may be more than a minority.
+      return !hasRunningQuorum(cluster) || this.#isStuck();
+    }, maxRecoveryTicks);
+    this.#safety.check();
+    for (const id of down) cluster.restart(id);
+    return ticks;
   }
 
   /** Loses the leader and all messages while only some nodes know that a change is committed. */
