@@ -212,7 +212,12 @@ it('removes kept entries once their log is no longer expected', async () => {
   expect(await bench.journalFiles()).toEqual([]);
 });
 
-it.each(['', '{}', '[null]', '[{"journal":"../x","log":"a","baseOffset":0}]'])(
+const listed = { journal: '0123456789abcdef', log: 'a', baseOffset: 0 };
+const invalidLists = [{ log: '../a' }, { log: 1 }, { baseOffset: '0' }].map((wrong) =>
+  JSON.stringify([listed, { ...listed, ...wrong }]),
+);
+
+it.each(['', '{}', '[null]', ...invalidLists, '[{"journal":"../x","log":"a","baseOffset":0}]'])(
   'names the list if it is %j',
   async (text) => {
     const bench = await (await crashAndHide(logDirectory)).start();

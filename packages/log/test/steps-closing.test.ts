@@ -112,6 +112,38 @@ for (const event of ['a write', 'a failure', 'the closing']) {
   });
 }
 
+scenario('a disk that writes whole files gets the closing mark in one call', async (machine) => {
+  const writeFile = async (path: string, bytes: Uint8Array): Promise<void> => {
+    await machine.disk.stat(path);
+    machine.disk.put(path, bytes);
+    machine.note(`writeFile ${path}`);
+  };
+  machine.share({ disk: Object.assign(machine.disk, { writeFile }) });
+  const a = await machine.log(1);
+  machine.record();
+  await a.close('state');
+  await a.open();
+});
+
+scenario('a log is opened again only when its closing has ended', async (machine) => {
+  machine.share();
+  const a = await machine.log(1, os);
+  machine.record();
+  const release = machine.hold('sync a/0.log');
+  await a.close();
+  await a.open();
+  await release();
+});
+
+scenario('destroying a closed log whose directory is gone takes no lock', async (machine) => {
+  const a = await machine.log(1, { lock: true });
+  await a.close();
+  machine.disk.hide('/logs/a');
+  a.isChecked = false;
+  machine.record();
+  await a.destroy();
+});
+
 scenario('an empty log leaves no files', async (machine) => {
   machine.record();
   const a = await machine.log();

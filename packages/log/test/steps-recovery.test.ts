@@ -1,7 +1,8 @@
-import { moveDamagedPart } from '@streambus/log';
+import { checksummedFrames, moveDamagedPart } from '@streambus/log';
 import { expect } from 'vitest';
 import type { Machine } from './support/machine.ts';
 import { scenariosOf } from './support/scenarios.ts';
+import { bytesOf, frame } from './support/test-log.ts';
 import type { TrackedLog } from './support/tracked-log.ts';
 
 const scenario = scenariosOf('recovery');
@@ -282,6 +283,70 @@ for (const [name, position] of [
     },
   );
 }
+
+scenario('a copy that was interrupted is made again', async (machine) => {
+  const a = await machine.log(2);
+  a.isChecked = false;
+  const options = { directory: '/logs/a', damage: { file: a.path('0.log'), position: 52 }, to: '/saved' };
+  machine.hold('sync saved/0.log');
+  await machine.call('moveDamagedPart()', () => moveDamagedPart(machine.disk, options));
+  machine.kill();
+  machine.record();
+  await machine.call('moveDamagedPart()', () => moveDamagedPart(machine.disk, options));
+});
+
+for (const place of ['a missing segment', 'an index', 'another log', 'a missing log']) {
+  scenario(`no segment is cut for damage in ${place}`, async (machine) => {
+    const a = await machine.log(4);
+    await a.close();
+    a.isChecked = false;
+    if (place === 'a missing segment') damage(machine, a, '3.log');
+    if (place === 'a missing log') machine.disk.hide('/logs/a');
+    const own = a.path(place === 'an index' ? '3.index' : '3.log');
+    const file = place === 'another log' ? own.replace('/a/', '/b/') : own;
+    machine.record();
+    await machine.call('moveDamagedPart()', () =>
+      moveDamagedPart(machine.disk, { directory: '/logs/a', damage: { file, position: 5 }, to: '/saved' }),
+    );
+  });
+}
+
+scenario('a gap between segments that the checkpoint names is damage with any policy', async (machine) => {
+  const a = await machine.log(4, os);
+  await a.close();
+  damage(machine, a, '0.log', () => bytesOf(frame(0, 124).chunks));
+  machine.record();
+  await a.open({ verify: 'all' });
+});
+
+scenario('a checkpoint does not sync the size that a killed process has left', async (machine) => {
+  const a = await machine.log(3);
+  machine.hold('sync a/0.log');
+  await a.truncateSuffix(1);
+  machine.kill();
+  await a.open();
+  await a.checkpoint();
+  machine.record();
+  machine.failNext('open a/0.log', 'DISK_TOO_MANY_FILES');
+  await a.append();
+  await a.append();
+});
+
+scenario('a header that was repaired is synced before recovery or a read continues', async (machine) => {
+  const format = {
+    ...checksummedFrames,
+    mend: (bytes: Uint8Array, offset: number) => bytes.fill(offset, 23, 24).length > 0,
+  };
+  const a = await machine.log(2, { format });
+  await a.close();
+  damage(machine, a, '0.log', (bytes) => bytes.fill(9, 75, 76));
+  machine.record();
+  await a.open({ verify: 'all' });
+  await a.close();
+  damage(machine, a, '0.log', (bytes) => bytes.fill(9, 75, 76));
+  await a.open({ verify: 'tail' });
+  await a.call('read(1)', async () => (await a.log.read({ fromOffset: 1, maxBytes: 100 })).nextOffset);
+});
 
 scenario('files that were saved after earlier damage are not overwritten', async (machine) => {
   const a = await machine.log(4);

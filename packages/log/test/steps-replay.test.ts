@@ -146,6 +146,29 @@ scenario('kept entries are durably discarded before a truncation', async (machin
   await a.truncateSuffix(1);
 });
 
+scenario('a journal that was listed and not yet renamed is kept by the next start', async (machine) => {
+  const [a] = await crashedLogs(machine);
+  const bringBack = unmount(machine, a);
+  machine.hold('rename journal/id.0');
+  await machine.openJournal({ expectsLog });
+  machine.kill();
+  machine.record();
+  await machine.openJournal({ expectsLog });
+  const last = machine.journal?.lastKeptFrames('/logs/a');
+  machine.note(`- the last kept frame has offset ${last?.[23]}`);
+  bringBack();
+  await a.open();
+});
+
+scenario('a journal with a damaged group is replayed and set aside', async (machine) => {
+  const [, b] = await crashedLogs(machine);
+  b.isChecked = false;
+  const path = `/journal/${(await machine.disk.list('/journal'))[0]?.name}`;
+  machine.disk.put(path, machine.disk.bytesOf(path).fill(0, 8192, 8200));
+  machine.record();
+  await machine.openJournal();
+});
+
 scenario('entries are kept only while their log is expected', async (machine) => {
   for (const log of await crashedLogs(machine)) unmount(machine, log);
   machine.record();

@@ -1,3 +1,4 @@
+import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { CheckedParts } from './checked-parts.ts';
 
@@ -34,4 +35,20 @@ it('remembers the longest parts', () => {
     (index) => parts.endFrom(index * 1000) > index * 1000,
   );
   expect(remembered).toEqual(Array.from({ length: 64 }, (_, at) => at + 37));
+});
+
+const seed = Number(process.env['TEST_SEED'] ?? 1);
+
+it(`knows the same bytes as an array of flags (TEST_SEED=${seed})`, () => {
+  const random = createSeededRandom(seed);
+  const parts = new CheckedParts();
+  const flags = Array<boolean>(20).fill(false);
+  for (let step = 0; step < 300; step++) {
+    const [from, isCut] = [random.below(16), random.below(4) === 0];
+    const to = isCut ? flags.length : from + random.below(4);
+    if (isCut) parts.cut(from);
+    else parts.add(from, to);
+    flags.fill(!isCut, from, to);
+    expect(flags.map((_, at) => parts.endFrom(at)).join()).toBe(flags.map((_, at) => flags.indexOf(false, at)).join());
+  }
 });

@@ -78,3 +78,21 @@ describe('a sparse index', () => {
     expect(() => index.add(0, 10, 10)).toThrow('out of order');
   });
 });
+
+it('refuses index files with a changed byte, a missing end, or blocks out of order', () => {
+  const files = encodeIndexBlocks(build([{ offsets: 1, bytes: 1, ms: 1 }]));
+  const twice = (bytes: Uint8Array): Uint8Array => Buffer.concat([bytes, bytes]);
+  const damaged = [
+    { offsets: twice(files.offsets), times: twice(files.times) },
+    { ...files, times: twice(files.times) },
+  ];
+  for (const name of ['offsets', 'times'] as const) {
+    for (const [position, byte] of files[name].entries()) {
+      damaged.push(
+        { ...files, [name]: files[name].with(position, byte ^ 1) },
+        { ...files, [name]: files[name].subarray(0, position) },
+      );
+    }
+  }
+  expect(damaged.filter((one) => decodeIndexFiles(one))).toEqual([]);
+});

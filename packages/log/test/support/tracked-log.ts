@@ -257,7 +257,9 @@ export class TrackedLog {
         sync = '';
       },
       onRejected: (log, { code, outcome }) => {
-        if (outcome === 'rejected') this.#forget((offset) => offset >= log.endOffset);
+        // A power failure may still undo a truncation that was not confirmed.
+        const { after = 0 } = this.#doubt ?? {};
+        if (outcome === 'rejected') this.#forget((offset, timestamp) => offset >= log.endOffset && timestamp > after);
         this.#host.note(`! ${this.name} dropped frames: ${code} ${this.#offsets()}`);
       },
     };
