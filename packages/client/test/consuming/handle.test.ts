@@ -1,6 +1,6 @@
 import { apis, errorCodes } from '@streambus/kafka';
 import { defer } from '@streambus/runtime';
-import { createRecordingLogger } from '@streambus/runtime/testing';
+import { createRecordingLogger, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { type Attempt, type Cluster, json, topic, type WorkHandle } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
@@ -187,6 +187,28 @@ it.each([
   expect(consumer.status().problem?.type).toBe(expected.type);
   broker.off(apis.txnOffsetCommit);
   await expect.poll(() => consumer.status()).toMatchObject({ lag: 0, problem: undefined });
+});
+
+it('keeps aborted transactions as its problem while a busy reader keeps yielding', async () => {
+  const base = createSkippingClock();
+  const random = createSeededRandom(1);
+  let busyMs = 0;
+  // Four of five steps use up the reader's turn.
+  const monotonicMs = (): number => {
+    if (random.below(5) > 0) busyMs += 6;
+    return base.monotonicMs() + busyMs;
+  };
+  const clock = { ...base, monotonicMs };
+  const expire = (key: string, value: unknown) => (key === 'errorCode' ? errorCodes.INVALID_PRODUCER_EPOCH : value);
+  const broker = new Interceptor().on(apis.txnOffsetCommit, (response) => JSON.parse(JSON.stringify(response, expire)));
+  const cluster = real.connect(noRequestTimeout, { clock, dial: broker.dial });
+  const problems: unknown[] = [];
+  const options = { group: unique('g'), retryDelayMs: 1, onError: ignore };
+  const consumer = cluster.runInTransactions(unique('t'), await filled(cluster), options, () => {
+    problems.push(consumer.status().problem?.type);
+  });
+  await expect.poll(() => problems.length).toBeGreaterThan(3);
+  expect(problems.slice(1, 4)).toEqual(['cluster', 'cluster', 'cluster']);
 });
 
 it('dead-letters a record that outlasts its transactions, and ignores the late ends of its handlers', async () => {

@@ -112,7 +112,8 @@ export class TransactionalWorker {
         await transact((transaction, inputs) => this.#fill(transaction, inputs));
         // Waiting inside the transaction would block every other transaction of its id.
         if (this.#arrival !== undefined) {
-          if ([...consumer.partitions].every(hasNothingToRepeat)) this.#aborts.end();
+          // An interrupted reader may hold a batch that its partition no longer knows.
+          if (!consumer.isInterrupted && [...consumer.partitions].every(hasNothingToRepeat)) this.#aborts.end();
           await this.#arrival;
           continue;
         }
