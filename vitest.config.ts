@@ -1,8 +1,10 @@
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
+import { readPlan } from './scripts/test/package-results.ts';
+import { workerFlags } from './scripts/test/worker-flags.ts';
 import { workspaceDirectories } from './scripts/workspace.ts';
 
 const repositoryRoot = import.meta.dirname;
@@ -18,6 +20,9 @@ const sets = {
 };
 const set = sets[(process.env['TEST_SET'] ?? 'all') as keyof typeof sets];
 
+/** These only end tests that hang. A poll ends before its test, so that the error shows the last value. */
+const timeouts = set === sets.ordinary ? { testMs: 25_000, pollMs: 20_000 } : { testMs: 300_000, pollMs: 120_000 };
+
 /** `npm test -- --changed` names the files that may run. */
 const listFile = process.env['TEST_FILES'];
 const only = listFile === undefined ? undefined : (JSON.parse(readFileSync(listFile, 'utf8')) as string[]);
@@ -30,7 +35,10 @@ function moduleLoader(name: string): TestProjectInlineConfiguration['test'] {
   const needsVite =
     Number.parseInt(process.versions.node, 10) < 24 || (name === '@streambus/raft' && set !== sets.ordinary);
   if (needsVite) return {};
-  return { experimental: { viteModuleRunner: false, nodeLoader: false }, execArgv: ['--conditions=@streambus/source'] };
+  return {
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+    execArgv: ['--conditions=@streambus/source', ...(set === sets.ordinary ? workerFlags : [])],
+  };
 }
 
 function project(name: string, directories: readonly string[]): TestProjectInlineConfiguration {
@@ -51,16 +59,17 @@ function project(name: string, directories: readonly string[]): TestProjectInlin
       // Ordinary files share workers, which load each module once. Loading takes longer than most of their tests.
       isolate: set !== sets.ordinary,
       setupFiles: [
+        'scripts/test/compile-cache.ts',
+        'scripts/test/equal-bytes.ts',
         'scripts/test/fixed-seed.ts',
         'packages/runtime/test/file-system.ts',
         'packages/runtime/test/fresh-memory.ts',
         'packages/runtime/test/programming-errors.ts',
         ...(process.env['TEST_CPU_TIME'] === undefined ? [] : ['scripts/test/cpu-time.ts']),
       ].map((file) => join(repositoryRoot, file)),
-      // These only end tests that hang; a busy machine may take long.
-      testTimeout: 300_000,
-      hookTimeout: 300_000,
-      expect: { poll: { timeout: 120_000 } },
+      testTimeout: timeouts.testMs,
+      hookTimeout: timeouts.testMs,
+      expect: { poll: { timeout: timeouts.pollMs } },
       // The first line of an error should show the items of an array, and not only its length.
       chaiConfig: { truncateThreshold: 400 },
     },
@@ -69,9 +78,10 @@ function project(name: string, directories: readonly string[]): TestProjectInlin
 
 /** Each package is a project of the same name. Ordinary files of several packages form one project, to share its workers. */
 function projects(): TestProjectInlineConfiguration[] {
-  const directories = workspaceDirectories(repositoryRoot);
+  const directories = readPlan()?.stale.map(({ directory }) => directory) ?? workspaceDirectories(repositoryRoot);
   const named = parseArgs({ options: { project: { type: 'string', multiple: true } }, strict: false }).values.project;
   if (named === undefined && set === sets.ordinary) return [project('ordinary', directories)];
+  if (named === undefined && process.argv.includes('--filesOnly')) return [project('all', directories)];
   const packages = directories.map((directory) => ({
     directory,
     name: JSON.parse(readFileSync(join(repositoryRoot, directory, 'package.json'), 'utf8')).name as string,
@@ -86,18 +96,11 @@ function projects(): TestProjectInlineConfiguration[] {
   return (chosen.length === named?.length ? chosen : packages).map(({ name, directory }) => project(name, [directory]));
 }
 
-function maxWorkers(): number {
-  // Tests of real processes mostly wait, so more workers than cores keep the cores busy.
-  const most = Math.ceil(1.5 * availableParallelism());
-  if (process.env['TURBO_HASH'] === undefined) return most;
-  // Turbo tests several packages at once, each in its own directory. A further worker pays off only with many files.
-  return Math.min(most, Math.ceil(globSync('{src,test}/**/*.test.ts', { exclude: set.exclude }).length / 35) || 1);
-}
-
 export default defineConfig({
   test: {
     projects: projects(),
-    maxWorkers: maxWorkers(),
+    // Tests of real processes mostly wait, so more workers than cores keep the cores busy.
+    maxWorkers: Math.ceil(1.5 * availableParallelism()),
     reporters: ['./scripts/test/summary-reporter.ts', './scripts/test/stuck-reporter.ts'].map((file) =>
       join(repositoryRoot, file),
     ),

@@ -9,15 +9,3 @@
 export function closingLine({ passed, failed, skipped }, succeeded) {
   return `${passed} passed, ${succeeded ? failed : Math.max(1, failed)} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
 }
-
-/**
- * Adds up the closing lines of the test tasks in turbo's output.
- *
- * @param {readonly string[]} lines
- * @returns {Counts}
- */
-export function sumCounts(lines) {
-  const found = lines.map((line) => /^\S+:test: (\d+) passed, (\d+) failed(?:, (\d+) skipped)?$/.exec(line));
-  const sum = (/** @type {number} */ index) => found.reduce((total, match) => total + Number(match?.[index] ?? 0), 0);
-  return { passed: sum(1), failed: sum(2), skipped: sum(3) };
-}

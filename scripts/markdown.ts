@@ -13,18 +13,29 @@ export interface Link {
 
 /** What a document refers to, and what can be referred to in it. */
 export interface Outline {
+  /** Bare addresses are not among them. */
   readonly links: readonly Link[];
   /** As GitHub derives them from the headings. */
   readonly anchors: ReadonlySet<string>;
 }
 
 export function outlineOf(markdown: string): Outline {
-  const nodes = parse(markdown);
+  const nodes = flatten(fromMarkdown(withoutPlainText(markdown)));
   const slugger = new Slugger();
   return {
     links: nodes.flatMap((node) => ('url' in node ? [{ url: node.url, line: node.position?.start.line ?? 0 }] : [])),
     anchors: new Set(nodes.flatMap((node) => (node.type === 'heading' ? [slugger.slug(textOf(node))] : []))),
   };
+}
+
+/** The parser takes seconds for each megabyte, so this empties the table rows and paragraphs without links. Lines keep their numbers. */
+function withoutPlainText(markdown: string): string {
+  const mayMatter = /[[#]|```|~~~|<!--|-->|^\s*[-=*\d]/m;
+  return markdown
+    .replaceAll(/^\|.*/gm, (row) => (row.includes('[') ? `- ${row.replaceAll(/ {2,}/g, ' ')}` : ''))
+    .replaceAll(/(?<=\n\n)[A-Za-z`](.+\n)+/g, (block) =>
+      mayMatter.test(block) ? block : block.replaceAll(/.+/g, 'x'),
+    );
 }
 
 /**

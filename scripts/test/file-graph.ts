@@ -66,7 +66,10 @@ function packageEntries(tree: SourceTree): ReadonlyMap<string, string> {
 export function dependents(graph: FileGraph, changed: readonly string[]): ReadonlySet<string> {
   const users = new Map<string, string[]>();
   for (const [file, targets] of graph) {
-    for (const target of targets) users.set(target, [...(users.get(target) ?? []), file]);
+    for (const target of targets) {
+      if (!users.has(target)) users.set(target, []);
+      users.get(target)?.push(file);
+    }
   }
   const found = new Set(changed);
   // A set's iteration goes on with what is added meanwhile.

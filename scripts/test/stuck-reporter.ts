@@ -1,73 +1,92 @@
 import type { ChildProcess } from 'node:child_process';
 import { subscribe } from 'node:diagnostics_channel';
-import { relative } from 'node:path';
-import type { Reporter, TestModule, Vitest } from 'vitest/node';
+import type { ReportedHookContext, Reporter, TestCase, TestModule, Vitest } from 'vitest/node';
 import { whereIs } from './where-is.ts';
 
-/** Longer than any single test may take. */
-const defaultLimitMs = (process.env['TEST_SET'] === 'ordinary' ? 10 : 35) * 60_000;
+const isOrdinary = process.env['TEST_SET'] === 'ordinary';
 
+/** Longer than any long test may take. */
+const longLimitMs = 35 * 60_000;
+/** The first files of a fresh clone compile most of the repository. */
+const loadLimitMs = isOrdinary ? 120_000 : longLimitMs;
+/** In this time an ordinary test that has timed out cleans up and reports its own error. */
+const graceMs = 3000;
 /** How long a stuck worker may take to say where it is. */
-const maxResponseMs = 20_000;
+const maxResponseMs = isOrdinary ? 2000 : 20_000;
+
+/** A call of a worker to vitest's main process: the method and its arguments. */
+interface WorkerCall {
+  readonly m?: string;
+  readonly a?: readonly { readonly filepath: string }[];
+}
 
 /**
- * Ends a run in which nothing has happened for longer than any test may take: what never returns to the event loop, or waits while a file
- * is loaded, has no time limit in vitest. Names the files, shows where their workers are, and kills these, which vitest counts as
- * failures. TEST_STUCK_MS sets another limit.
+ * Ends a file in which nothing has happened for longer than any test may take: what never returns to the event loop, or waits while a file
+ * is loaded, has no time limit in vitest. Names the file, shows where its worker is, and kills that, which vitest counts as
+ * a failure. TEST_STUCK_MS sets another limit.
  */
 export default class StuckReporter implements Reporter {
-  readonly #limitMs = Number(process.env['TEST_STUCK_MS'] ?? defaultLimitMs);
-  readonly #running = new Set<string>();
-  readonly #workers = new Set<ChildProcess>();
-  #timer: NodeJS.Timeout | undefined;
-  #root = '';
+  /** Both are by the path of the test file. */
+  readonly #workers = new Map<string, ChildProcess>();
+  readonly #timers = new Map<string, NodeJS.Timeout>();
 
   onInit(vitest: Vitest): void {
-    this.#root = vitest.config.root;
     // whereIs looks into them with the inspector.
     for (const project of vitest.projects) project.config.execArgv.push('--inspect-port=127.0.0.1:0');
+    // Vitest does not tell a reporter which worker runs a file.
     subscribe('child_process', (message) => {
       const { process: child } = message as { readonly process: ChildProcess };
-      this.#workers.add(child);
-      child.once('exit', () => this.#workers.delete(child));
+      child.on('message', ({ m: method, a: [file] = [] }: WorkerCall) => {
+        if (method === 'onQueued' && file !== undefined) this.#workers.set(file.filepath, child);
+      });
     });
   }
 
   onTestModuleQueued(module: TestModule): void {
-    this.#running.add(this.#nameOf(module));
-    this.#happened();
+    this.#watch(module, loadLimitMs);
   }
 
-  onTestCaseResult(): void {
-    this.#happened();
+  onTestModuleCollected(module: TestModule): void {
+    this.#watch(module);
   }
 
-  onTestModuleEnd(module: TestModule): void {
-    this.#running.delete(this.#nameOf(module));
-    this.#happened();
+  onHookEnd({ entity }: ReportedHookContext): void {
+    // The hooks around each test count as a part of it.
+    if (entity.type !== 'test') this.#watch(entity.type === 'module' ? entity : entity.module);
+  }
+
+  onTestCaseResult({ module }: TestCase): void {
+    this.#watch(module);
+  }
+
+  onTestModuleEnd({ moduleId }: TestModule): void {
+    clearTimeout(this.#timers.get(moduleId));
+    this.#workers.delete(moduleId);
   }
 
   onTestRunEnd(): void {
-    clearTimeout(this.#timer);
+    for (const timer of this.#timers.values()) clearTimeout(timer);
   }
 
-  #nameOf(module: TestModule): string {
-    return relative(this.#root, module.moduleId);
+  #watch(module: TestModule, defaultMs = testLimitMs(module)): void {
+    const limitMs = Number(process.env['TEST_STUCK_MS'] ?? defaultMs);
+    clearTimeout(this.#timers.get(module.moduleId));
+    this.#timers.set(
+      module.moduleId,
+      setTimeout(() => void this.#end(module, limitMs), limitMs),
+    );
   }
 
-  #happened(): void {
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#end(), this.#limitMs);
+  async #end({ moduleId, relativeModuleId }: TestModule, limitMs: number): Promise<void> {
+    const worker = this.#workers.get(moduleId);
+    if (worker?.connected !== true) return;
+    console.log(`Nothing has happened for ${Math.round(limitMs / 1000)} s. Stuck: ${relativeModuleId}`);
+    console.log(`worker ${worker.pid}: ${await whereIs(worker, Math.min(limitMs, maxResponseMs))}`);
+    worker.kill('SIGKILL');
   }
+}
 
-  async #end(): Promise<void> {
-    const seconds = Math.round(this.#limitMs / 1000);
-    console.log(`Nothing has happened for ${seconds} s. Stuck: ${[...this.#running].join(', ')}`);
-    this.#running.clear();
-    for (const worker of this.#workers) {
-      if (!worker.spawnargs.some((arg) => /workers[\\/]forks\.js$/.test(arg))) continue;
-      console.log(`worker ${worker.pid}: ${await whereIs(worker, Math.min(this.#limitMs, maxResponseMs))}`);
-      worker.kill('SIGKILL');
-    }
-  }
+function testLimitMs({ project }: TestModule): number {
+  const { testTimeout, hookTimeout } = project.config;
+  return isOrdinary && testTimeout > 0 ? Math.max(testTimeout, hookTimeout) + graceMs : longLimitMs;
 }

@@ -1,6 +1,6 @@
 import type { Allowance, Ban } from './ban-list.ts';
 import { isTestFile, type Repository, type SourceFile, type Violation } from './repository.ts';
-import { isNode, nameOf, parse, type SyntaxNode, stringOf, type Visit } from './syntax.ts';
+import { fromSyntax, isNode, nameOf, type Syntax, type SyntaxNode, stringOf, type Visit } from './syntax.ts';
 
 /** An API that a file uses, in the notation of {@link Ban.what}. */
 interface Use {
@@ -8,13 +8,21 @@ interface Use {
   readonly line: number;
 }
 
+const usesIn = fromSyntax(({ path }, syntax) => (isTestFile(path) ? [] : findUses(syntax)));
+
 /** Checks every file of the published code against the ban list. */
 export function checkBans(repository: Repository, bans: readonly Ban[], allowances: readonly Allowance[]): Violation[] {
   const used = new Set<Allowance>();
-  const files = repository.packages.flatMap((pkg) => pkg.files).filter(({ path }) => !isTestFile(path));
+  const files = repository.packages.flatMap((pkg) => pkg.files);
+  const banByUse = new Map<string, Ban | undefined>();
   const violations = files.flatMap((file) =>
     usesIn(file).flatMap((use) => {
-      const ban = bans.find(({ what }) => matches(what, use.what));
+      if (!banByUse.has(use.what))
+        banByUse.set(
+          use.what,
+          bans.find(({ what }) => matches(what, use.what)),
+        );
+      const ban = banByUse.get(use.what);
       if (ban === undefined) return [];
       const allowance = allowances.find((one) => covers(one, file, ban));
       if (allowance !== undefined) {
@@ -39,8 +47,7 @@ function covers(allowance: Allowance, file: SourceFile, ban: Ban): boolean {
   return here && (allowance.what === '*' || allowance.what === ban.what);
 }
 
-function usesIn(file: SourceFile): Use[] {
-  const { visits, imports, lineOf } = parse(file);
+function findUses({ visits, imports, lineOf }: Syntax): Use[] {
   const imported = imports.flatMap(({ specifier, names, offset }) =>
     [specifier, ...names.map((name) => `${specifier}#${name}`)].map((what) => ({ what, line: lineOf(offset) })),
   );

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { Repository, SourceFile, Violation, WorkspacePackage } from './repository.ts';
-import { parse } from './syntax.ts';
+import { readImports } from './syntax.ts';
 
 export type Graph = ReadonlyMap<string, ReadonlySet<string>>;
 
@@ -27,7 +27,7 @@ function importsOf({ files }: WorkspacePackage): Graph {
 }
 
 function targetsOf(file: SourceFile): readonly string[] {
-  return parse(file)
+  return readImports(file)
     .imports.filter(({ specifier }) => specifier.startsWith('.'))
     .map(({ specifier }) => posix.join(posix.dirname(file.path), specifier));
 }

@@ -1,22 +1,24 @@
 import type { Repository, SourceFile, Violation } from './repository.ts';
-import { nameOf, parse, type SyntaxNode } from './syntax.ts';
+import { fromSyntax, nameOf, type Syntax, type SyntaxNode } from './syntax.ts';
 
 const suites = new Set(['describe', 'it', 'test']);
 const switchesOff = new Set(['skip', 'only', 'todo', 'fails']);
 const waits = new Set(['waitFor', 'waitUntil']);
-/** The test timeout of `vitest.config.ts`, which allows for a busy machine. */
-const usualLimitMs = 300_000;
+/** The timeout of long tests in `vitest.config.ts`, which allows for a busy machine. */
+const longLimitMs = 300_000;
 const mark = /\b(TODO|FIXME|XXX|HACK)\b/;
 
-/** Checks that no test is skipped or has a short timeout, and that no comment promises future work. */
+const violationsIn = fromSyntax((file, syntax) => {
+  const visits = syntax.visits.filter(({ type }) => type === 'CallExpression' || type === 'MemberExpression');
+  return [checkTests, checkLimits, checkWaits, checkMarks].flatMap((check) => check(file, { ...syntax, visits }));
+});
+
+/** Checks that no test is skipped or has an unsuitable timeout, and that no comment promises future work. */
 export function checkHonesty(repository: Repository): Violation[] {
-  return repository.packages
-    .flatMap((pkg) => pkg.files)
-    .flatMap((file) => [...checkTests(file), ...checkLimits(file), ...checkWaits(file), ...checkMarks(file)]);
+  return repository.packages.flatMap((pkg) => pkg.files).flatMap(violationsIn);
 }
 
-function checkTests(file: SourceFile): Violation[] {
-  const { visits, lineOf } = parse(file);
+function checkTests(file: SourceFile, { visits, lineOf }: Syntax): Violation[] {
   return visits.flatMap(({ node }) => {
     if (node.type !== 'MemberExpression') return [];
     const member = nameOf(node['property']);
@@ -28,15 +30,21 @@ function checkTests(file: SourceFile): Violation[] {
   });
 }
 
-/** A test may have a longer timeout than the default, but not a shorter one. */
-function checkLimits(file: SourceFile): Violation[] {
-  const { visits, lineOf } = parse(file);
+/** A long test may have a longer timeout than the default, but not a shorter one. An ordinary test has none of its own. */
+function checkLimits(file: SourceFile, { visits, lineOf }: Syntax): Violation[] {
   return visits.flatMap(({ node }) => {
     const { type, callee, arguments: given = [] } = node as SyntaxNode & { callee?: SyntaxNode; arguments?: unknown[] };
     const hasBody = given.some((argument) => (argument as SyntaxNode).type === 'ArrowFunctionExpression');
     if (type !== 'CallExpression' || !hasBody || !suites.has(ownerName(callee) ?? '')) return [];
     const limits = given.flatMap((argument) => [argument, timeoutIn(argument)]).map(numberOf);
-    if (!limits.some((limitMs) => limitMs < usualLimitMs)) return [];
+    if (/(?<!\.long)\.test\.ts$/.test(file.path) && limits.some(Number.isFinite))
+      return [
+        violation(
+          `${file.path}:${lineOf(node.start)}`,
+          'an ordinary test has no timeout of its own; remove it, or make the test a long one',
+        ),
+      ];
+    if (!limits.some((limitMs) => limitMs < longLimitMs)) return [];
     return [violation(`${file.path}:${lineOf(node.start)}`, 'the timeout is shorter than the default; remove it')];
   });
 }
@@ -53,8 +61,7 @@ function numberOf(node: unknown): number {
 }
 
 /** `vi.waitFor` and `vi.waitUntil` time out after one second by default, which is too short on a busy machine. */
-function checkWaits(file: SourceFile): Violation[] {
-  const { visits, lineOf } = parse(file);
+function checkWaits(file: SourceFile, { visits, lineOf }: Syntax): Violation[] {
   return visits.flatMap(({ node }) => {
     const { type, callee, arguments: given } = node as SyntaxNode & { callee?: SyntaxNode; arguments?: unknown[] };
     if (type !== 'CallExpression' || callee?.type !== 'MemberExpression' || nameOf(callee['object']) !== 'vi')
@@ -78,8 +85,7 @@ function ownerName(node: unknown): string | undefined {
   return object === undefined && callee === undefined ? undefined : ownerName(object ?? callee);
 }
 
-function checkMarks(file: SourceFile): Violation[] {
-  const { comments, lineOf } = parse(file);
+function checkMarks(file: SourceFile, { comments, lineOf }: Syntax): Violation[] {
   return comments.flatMap((comment) => {
     const found = mark.exec(comment.value)?.[1];
     return found === undefined

@@ -9,7 +9,7 @@ import {
   type Violation,
   type WorkspacePackage,
 } from './repository.ts';
-import { parse } from './syntax.ts';
+import { readImports } from './syntax.ts';
 
 /** The files outside of its package that a package's tests may import. */
 const sharedTestHelpers = ['scripts/readme-example.ts', 'scripts/options-table.ts'];
@@ -47,7 +47,7 @@ export function checkDirectoryLayers(repository: Repository, lists: readonly (re
 }
 
 function checkUpwardImports(file: SourceFile, directory: string, higher: readonly string[]): Violation[] {
-  const syntax = parse(file);
+  const syntax = readImports(file);
   return syntax.imports.flatMap(({ specifier, offset }) => {
     const target = posix.join(posix.dirname(file.path), specifier);
     const above = higher.find((each) => target.startsWith(each));
@@ -159,7 +159,7 @@ function checkReferences(pkg: WorkspacePackage, repository: Repository): Violati
 
 function imports(pkg: WorkspacePackage, used: WorkspacePackage): boolean {
   return pkg.files.some((file) =>
-    parse(file).imports.some(({ specifier }) => packageNameOf(specifier) === used.manifest.name),
+    readImports(file).imports.some(({ specifier }) => packageNameOf(specifier) === used.manifest.name),
   );
 }
 
@@ -170,7 +170,7 @@ function workspaceDependencies(pkg: WorkspacePackage, repository: Repository): W
 
 function checkImports(pkg: WorkspacePackage, repository: Repository): Violation[] {
   return pkg.files.flatMap((file) => {
-    const syntax = parse(file);
+    const syntax = readImports(file);
     return syntax.imports.flatMap(({ specifier, offset }) => {
       const problem = specifier.startsWith('.')
         ? relativeProblem(pkg, file, specifier)

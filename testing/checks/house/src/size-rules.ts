@@ -1,13 +1,13 @@
 import type { Repository, SourceFile, Violation } from './repository.ts';
-import { isNode, parse } from './syntax.ts';
+import { fromSyntax, isNode, type Syntax } from './syntax.ts';
 
 export const maxFileLines = 800;
 
+const spreadsIn = fromSyntax(checkSpreads);
+
 /** Checks the lengths of files. Biome limits the cognitive complexity of functions. */
 export function checkSizes(repository: Repository): Violation[] {
-  return repository.packages
-    .flatMap((pkg) => pkg.files)
-    .flatMap((file) => [...checkLength(file), ...checkSpreads(file)]);
+  return repository.packages.flatMap((pkg) => pkg.files).flatMap((file) => [...checkLength(file), ...spreadsIn(file)]);
 }
 
 function checkLength({ path, text }: SourceFile): Violation[] {
@@ -16,12 +16,11 @@ function checkLength({ path, text }: SourceFile): Violation[] {
 }
 
 /** A spread of an object literal saves lines, but switches off TypeScript's check for excess properties. */
-function checkSpreads(file: SourceFile): Violation[] {
-  const { visits, lineOf } = parse(file);
+function checkSpreads(file: SourceFile, { visits, lineOf }: Syntax): Violation[] {
   return visits
     .filter(
-      ({ node: { type, argument } }) =>
-        type === 'SpreadElement' && isNode(argument) && argument.type === 'ObjectExpression',
+      ({ type, node }) =>
+        type === 'SpreadElement' && isNode(node['argument']) && node['argument'].type === 'ObjectExpression',
     )
     .map(({ node }) =>
       violation(`${file.path}:${lineOf(node.start)}`, 'spreads an object literal; write its properties directly'),

@@ -1,4 +1,5 @@
-import { type Comment, parseSync } from 'oxc-parser';
+import { totalmem } from 'node:os';
+import { type Comment, parseSync, rawTransferSupported } from 'oxc-parser';
 import type { SourceFile } from './repository.ts';
 
 /** A node of the syntax tree, as the rules see it. */
@@ -11,6 +12,7 @@ export interface SyntaxNode {
 
 /** A node with its parent. */
 export interface Visit {
+  readonly type: string;
   readonly node: SyntaxNode;
   readonly parent: SyntaxNode | undefined;
   /** The field of the parent in which the node stands. */
@@ -30,31 +32,55 @@ export interface Syntax {
   lineOf(offset: number): number;
 }
 
-const cache = new Map<string, Syntax>();
+/** Raw transfer is several times faster than JSON, but reserves 6 GiB of address space, which a small machine refuses. */
+const parserOptions = { range: false, experimentalRawTransfer: rawTransferSupported() && totalmem() > 8 * 2 ** 30 };
 
-/** Parses a file; the same text is parsed once. */
-export function parse(file: SourceFile): Syntax {
-  const key = `${file.path}\n${file.text}`;
-  const known = cache.get(key);
-  if (known) return known;
-  const { program, comments, errors } = parseSync(file.path, file.text);
+const importTypes = new Set([
+  'ImportDeclaration',
+  'ImportExpression',
+  'ExportNamedDeclaration',
+  'ExportAllDeclaration',
+  'TSImportType',
+]);
+
+const readers: ((file: SourceFile, syntax: Syntax) => void)[] = [];
+
+/**
+ * Declares what a rule reads from the syntax of a file. Each file is parsed once for all rules, and only their results are kept,
+ * because the trees of the whole repository take half a gigabyte.
+ */
+export function fromSyntax<Result extends object>(
+  read: (file: SourceFile, syntax: Syntax) => Result,
+): (file: SourceFile) => Result {
+  const results = new WeakMap<SourceFile, Result>();
+  readers.push((file, syntax) => results.set(file, read(file, syntax)));
+  return (file) => {
+    if (!results.has(file)) {
+      const syntax = parse(file);
+      for (const reader of readers) reader(file, syntax);
+    }
+    return results.get(file) as Result;
+  };
+}
+
+export const readImports: (file: SourceFile) => Pick<Syntax, 'imports' | 'lineOf'> = fromSyntax(
+  (_, { imports, lineOf }) => ({ imports, lineOf }),
+);
+
+function parse(file: SourceFile): Syntax {
+  const { program, comments, errors } = parseSync(file.path, file.text, parserOptions);
   if (errors[0]) throw new Error(`${file.path}: ${errors[0].message}`);
   const visits: Visit[] = [];
   walk(program as unknown as SyntaxNode, undefined, '', visits);
-  const syntax = { visits, comments, imports: visits.flatMap(importOf), lineOf: lineFinder(file.text) };
-  cache.set(key, syntax);
-  return syntax;
-}
-
-/** Frees half a gigabyte after the whole repository was parsed. In a process that goes on, it would make each garbage collection slow. */
-export function forgetSyntax(): void {
-  cache.clear();
+  const imports = visits.filter(({ type }) => importTypes.has(type)).flatMap(importOf);
+  return { visits, comments, imports, lineOf: lineFinder(file.text) };
 }
 
 function walk(node: SyntaxNode, parent: SyntaxNode | undefined, field: string, visits: Visit[]): void {
-  visits.push({ node, parent, field });
+  visits.push({ type: node.type, node, parent, field });
   for (const name in node) {
     const value = node[name];
+    if (typeof value !== 'object') continue;
     if (isNode(value)) walk(value, node, name, visits);
     else if (Array.isArray(value)) for (const child of value) if (isNode(child)) walk(child, node, name, visits);
   }
@@ -65,7 +91,6 @@ export function isNode(value: unknown): value is SyntaxNode {
 }
 
 function importOf({ node }: Visit): Syntax['imports'] {
-  if (!/^(Import(Declaration|Expression)|Export(Named|All)Declaration|TSImportType)$/.test(node.type)) return [];
   const specifier = stringOf(node['source'] ?? node['argument']);
   if (specifier === undefined) return [];
   const names = (Array.isArray(node['specifiers']) ? node['specifiers'] : [])

@@ -10,7 +10,7 @@ import { workspaceDirectories } from '../../../../scripts/workspace.ts';
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 
 function output(program: string, args: readonly string[], variables: NodeJS.ProcessEnv = {}): string {
-  const env = { ...process.env, TEST_FILES: undefined, TURBO_HASH: undefined, ...variables };
+  const env = { ...process.env, TEST_FILES: undefined, TEST_PLAN: undefined, ...variables };
   return execFileSync(program, args, { cwd: root, env, encoding: 'utf8', maxBuffer: 1 << 28, stdio: 'pipe' });
 }
 
@@ -37,15 +37,19 @@ const { tasks }: { tasks: readonly Task[] } = JSON.parse(
 const runs = ({ command }: Task): boolean => command !== '<NONEXISTENT>';
 const testTasks = tasks.filter((task) => task.task === 'test' && runs(task));
 
+const ownInputs = new Map(
+  tasks.map(({ taskId, directory, inputs }) => [
+    taskId,
+    Object.keys(inputs).map((file) => posix.join(directory, file)),
+  ]),
+);
+const dependenciesById = new Map(tasks.map(({ taskId, dependencies }) => [taskId, dependencies]));
+
 /** The files whose change makes turbo run a task again. */
-function inputsOf(task: Task): ReadonlySet<string> {
-  const reached = new Set([task]);
-  for (const { dependencies } of reached) {
-    for (const other of tasks) if (dependencies.includes(other.taskId)) reached.add(other);
-  }
-  return new Set(
-    [...reached].flatMap(({ directory, inputs }) => Object.keys(inputs).map((file) => posix.join(directory, file))),
-  );
+function inputsOf({ taskId }: Task): ReadonlySet<string> {
+  const reached = new Set([taskId]);
+  for (const id of reached) for (const other of dependenciesById.get(id) ?? []) reached.add(other);
+  return new Set([...reached].flatMap((id) => ownInputs.get(id) ?? []));
 }
 
 describe('every test file belongs to a job', () => {

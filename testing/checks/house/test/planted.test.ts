@@ -286,8 +286,8 @@ describe('sizes, planted', () => {
 });
 
 describe('honesty, planted', () => {
-  const honestyOf = (text: string): string[] =>
-    describeViolations(checkHonesty(smallRepository({ right: { files: { 'src/a.test.ts': text } } })));
+  const honestyOf = (text: string, path = 'src/a.long.test.ts'): string[] =>
+    describeViolations(checkHonesty(smallRepository({ right: { files: { [path]: text } } })));
 
   it.each([
     'it.skip("x", () => {});',
@@ -302,6 +302,10 @@ describe('honesty, planted', () => {
     '/* FIXME */ void 0;',
   ])('%s', (text) => {
     expect(honestyOf(text)).toHaveLength(1);
+  });
+
+  it('a longer timeout in an ordinary test', () => {
+    expect(honestyOf('it("x", () => {}, 900_000);', 'src/a.test.ts')).toHaveLength(1);
   });
 
   it('free: a condition that says why, and other things called skip', () => {

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { allowances, bans } from '../src/ban-list.ts';
 import { checkBans } from '../src/ban-rules.ts';
 import { checkChangesets } from '../src/changeset-rules.ts';
@@ -12,14 +12,14 @@ import { checkPackages } from '../src/package-rules.ts';
 import { readRepository } from '../src/read-repository.ts';
 import { describeViolations } from '../src/repository.ts';
 import { checkSizes } from '../src/size-rules.ts';
-import { forgetSyntax } from '../src/syntax.ts';
+import { readImports } from '../src/syntax.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url)).replace(/\/$/, '');
 
-// Reading and parsing every file takes a second or two, and more on a busy machine.
 describe('this repository', () => {
   const repository = readRepository(root);
-  afterAll(forgetSyntax);
+  // This parses each file for all rules, which on a busy machine could take longer than a test may.
+  for (const file of repository.packages.flatMap(({ files }) => files)) readImports(file);
 
   it('is what was read: the rules see every package and its files', () => {
     expect(repository.packages.map(({ manifest }) => manifest.name)).toEqual(

@@ -1,10 +1,14 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, it } from 'vitest';
-import { closingLine, sumCounts } from '../../../../scripts/closing-line.mjs';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { closingLine } from '../../../../scripts/closing-line.mjs';
+import { planTests, saveResults } from '../../../../scripts/test/package-results.ts';
 
 const toolchain = new URL('../../../../scripts/toolchain.mjs', import.meta.url).href;
 
@@ -17,15 +21,24 @@ describe('the closing line of npm test', () => {
   it('shows a failure if the run failed outside of every test', () => {
     expect(closingLine({ passed: 2, failed: 0, skipped: 0 }, false)).toBe('2 passed, 1 failed');
   });
+});
 
-  it('adds up the lines of the packages, and ignores what tests print', () => {
-    const lines = [
-      'a:test: 3 passed, 1 failed',
-      'b:test: 4 passed, 0 failed, 2 skipped',
-      'b:test: saw 9 passed, 9 failed',
-    ];
-    expect(sumCounts(lines)).toEqual({ passed: 7, failed: 1, skipped: 2 });
-  });
+it('npm test skips a package only if all of its files have passed, and still counts its tests', () => {
+  const cache = mkdtempSync(join(tmpdir(), 'streambus-results-'));
+  onTestFinished(() => rmSync(cache, { recursive: true }));
+  const packages = ['raft', 'raft-node', 'log'].map((directory) => ({ directory, resultFile: join(cache, directory) }));
+  expect(planTests(packages, false).stale).toEqual(packages);
+  const passed = { passed: 2, skipped: 0, skips: [] };
+  const files = {
+    'raft/a': passed,
+    'raft/b': { passed: 1, skipped: 3, skips: ['b'] },
+    'raft-node/a': passed,
+    'raft-node/b': undefined,
+    'log/a': passed,
+  };
+  saveResults(packages, new Map(Object.entries(files)));
+  expect(planTests(packages, false)).toEqual({ stale: [packages[1]], cached: { passed: 5, skipped: 3, skips: ['b'] } });
+  expect(planTests(packages, true)).toEqual({ stale: packages, cached: { passed: 0, skipped: 0, skips: [] } });
 });
 
 describe('npm start and npm test run their command as if they were it', () => {

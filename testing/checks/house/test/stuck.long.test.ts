@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 
@@ -45,6 +45,24 @@ it.concurrent.each([
   } finally {
     rmSync(directory, { recursive: true });
   }
+});
+
+it('a stuck file ends only its own worker', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'streambus-stuck-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(join(directory, 'stuck.test.mjs'), "it('spins', () => { for (;;); });");
+  const mark = "(await import('node:fs')).writeFileSync(new URL('./ran', import.meta.url), '')";
+  writeFileSync(join(directory, 'later.test.mjs'), `it('runs', async () => ${mark});`);
+  writeFileSync(
+    join(directory, 'vitest.config.mjs'),
+    'export default { test: { globals: true, isolate: false, maxWorkers: 2 } };',
+  );
+  const { code, output } = await runStuck(directory, 15_000);
+  expect([code, output.match(/Stuck: .*/g), existsSync(join(directory, 'ran'))]).toEqual([
+    1,
+    ['Stuck: stuck.test.mjs'],
+    true,
+  ]);
 });
 
 async function runStuck(

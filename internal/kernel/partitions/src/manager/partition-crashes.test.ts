@@ -195,7 +195,6 @@ it.each<[loss: DiskLoss, way: string, journalBytes: number]>([
     }
     expect(step).toBeGreaterThan(50);
   },
-  300_000,
 );
 
 it.each(['stays', 'is moved away'])('a start without the files of a partition that %s', async (fate) => {
