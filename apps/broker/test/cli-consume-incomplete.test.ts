@@ -2,6 +2,9 @@ import { apis } from '@streambus/kafka';
 import { createTopic, fresh, produceValues, runCommand, useBroker } from '@streambus-testing/broker';
 import { describe, expect, it } from 'vitest';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 const test = useBroker();
 const { run } = test;
 
@@ -20,25 +23,32 @@ async function createLarge(): Promise<string> {
 }
 
 describe('an export whose topic changes', () => {
-  it.each([
-    ['--exit-on-end', 0],
+  const cases = [
     ['--exit-on-end --strict', 1],
-  ])('with %s names the deleted records and exits with %i', async (options, code) => {
-    const topic = await createLarge();
-    const ended = await consume(topic, options, () => run(`records delete ${topic} --before-offset 59 --yes`));
-    expect(ended).toMatchObject({ code, stderr: expect.stringContaining(`${topic}-0 continues at offset 59`) });
-    expect(ended.stdout).toMatch(/^0,.*59,$/);
-    await test.client.call(apis.deleteTopics, 5, { topicNames: [topic], topics: [], timeoutMs: 10_000 });
-  });
+    ['--exit-on-end', 0],
+  ] as const;
 
-  it('fails if the topic is created again', async () => {
-    const topic = await createLarge();
-    const ended = await consume(topic, '--exit-on-end', async () => {
+  it.each(cases.slice(0, isFull ? 2 : 1))(
+    'with %s names the deleted records and exits with %i',
+    async (options, code) => {
+      const topic = await createLarge();
+      const ended = await consume(topic, options, () => run(`records delete ${topic} --before-offset 59 --yes`));
+      expect(ended).toMatchObject({ code, stderr: expect.stringContaining(`${topic}-0 continues at offset 59`) });
+      expect(ended.stdout).toMatch(/^0,.*59,$/);
       await test.client.call(apis.deleteTopics, 5, { topicNames: [topic], topics: [], timeoutMs: 10_000 });
-      await run(`produce ${topic}`, 'new\n');
+    },
+  );
+
+  if (isFull) {
+    it('fails if the topic is created again', async () => {
+      const topic = await createLarge();
+      const ended = await consume(topic, '--exit-on-end', async () => {
+        await test.client.call(apis.deleteTopics, 5, { topicNames: [topic], topics: [], timeoutMs: 10_000 });
+        await run(`produce ${topic}`, 'new\n');
+      });
+      expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining(`${topic}-0 was replaced`) });
     });
-    expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining(`${topic}-0 was replaced`) });
-  });
+  }
 });
 
 describe('a group', () => {

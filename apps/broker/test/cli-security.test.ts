@@ -207,7 +207,7 @@ it('lists groups without a refusal in the audit log', async () => {
   await asAdmin('users add grace', { input: 'secret' });
   expect(await as('grace', 'secret', 'groups list --json')).toBe('[]\n');
   await as('grace', 'secret', 'topics describe hidden-from-grace');
-  await vi.waitUntil(() => readFileSync(auditFile, 'utf8').includes('hidden-from-grace'), { timeout: 60_000 });
+  await vi.waitUntil(() => readFileSync(auditFile, 'utf8').includes('hidden-from-grace'), { timeout: 20_000 });
   expect(readFileSync(auditFile, 'utf8')).not.toContain('__consumer_offsets');
 });
 

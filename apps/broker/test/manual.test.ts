@@ -102,7 +102,10 @@ describe('docs/reference/troubleshooting.md', () => {
   const text = sources();
 
   it.each(messages)('explains a message of the product: %s', (message) => {
-    const parts = message.split(/…|\d+/).map((part) => part.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&'));
+    const parts = message
+      .split(/…|\d+/)
+      .filter((part) => part !== '')
+      .map((part) => part.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&'));
     expect(new RegExp(parts.join('[^\\n]*?')).test(text), 'it is in the sources').toBe(true);
   });
 });

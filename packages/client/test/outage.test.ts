@@ -4,25 +4,30 @@ import { FakeCluster } from './support/fake-cluster.ts';
 import { forever } from './support/real-cluster.ts';
 import { startFake } from './support/start-fake.ts';
 
-it('sends within seconds what has waited for an hour', async () => {
-  const { clock, network, broker, send, values } = await startFake({ timeoutMs: Number.POSITIVE_INFINITY });
-  await clock.until(send(0, 10));
-  await broker.close();
-  let isAway = true;
-  for (const api of [apis.produce, apis.metadata]) broker.override(api, () => (isAway ? 'drop' : undefined));
-  let isSent = false;
-  const late = send(10, 20).then(() => {
-    isSent = true;
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
+if (isFull) {
+  it('sends within seconds what has waited for an hour', async () => {
+    const { clock, network, broker, send, values } = await startFake({ timeoutMs: Number.POSITIVE_INFINITY });
+    await clock.until(send(0, 10));
+    await broker.close();
+    let isAway = true;
+    for (const api of [apis.produce, apis.metadata]) broker.override(api, () => (isAway ? 'drop' : undefined));
+    let isSent = false;
+    const late = send(10, 20).then(() => {
+      isSent = true;
+    });
+    await clock.advance(3_600_000);
+    expect(isSent).toBe(false);
+    isAway = false;
+    await broker.listen(network, 9092);
+    const backMs = clock.monotonicMs();
+    await clock.until(late);
+    expect(clock.monotonicMs() - backMs).toBeLessThan(5000);
+    expect(broker.partitions[0]).toEqual(values(0, 20));
   });
-  await clock.advance(3_600_000);
-  expect(isSent).toBe(false);
-  isAway = false;
-  await broker.listen(network, 9092);
-  const backMs = clock.monotonicMs();
-  await clock.until(late);
-  expect(clock.monotonicMs() - backMs).toBeLessThan(5000);
-  expect(broker.partitions[0]).toEqual(values(0, 20));
-});
+}
 
 it('waits for a cluster that has never responded if the timeout is infinite', async () => {
   const { clock, network, broker, send } = await startFake({ timeoutMs: Number.POSITIVE_INFINITY });

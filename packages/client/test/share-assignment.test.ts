@@ -1,7 +1,7 @@
 import { apis, encodeRecordBatch, errorCodes } from '@streambus/kafka';
 import { silentLogger } from '@streambus/runtime';
 import { createSeededRandom } from '@streambus/runtime/testing';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { ShareConsumer } from '../src/index.ts';
 import { topicId } from './support/fake-cluster.ts';
 import { startFake } from './support/start-fake.ts';
@@ -81,6 +81,7 @@ it('reads on after a broker that has just started did not know the topic for a m
 });
 
 it('asks for its assignment again after a lost heartbeat response', async () => {
+  using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   const { clock, broker, cluster } = await startFake();
   const group = { errorCode: 0, errorMessage: null, resourceType: 32, resourceName: 'workers', configs: [] };
   broker.override(apis.describeConfigs, () => ({ ...healthy, results: [group] }));
@@ -99,4 +100,5 @@ it('asks for its assignment again after a lost heartbeat response', async () => 
   expect(worker.status().partitions).toMatchObject([{ topic: 'orders', partition: 0 }]);
   expect(subscriptions).toEqual([['orders'], null, ['orders'], null]);
   await clock.until(cluster.close());
+  expect(warn.mock.calls.join()).toContain('closed the connection');
 });

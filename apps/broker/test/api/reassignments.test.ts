@@ -28,7 +28,7 @@ async function createOn(name: string, replicas: readonly (readonly number[])[]):
 }
 
 /** It waits for a condition, so a busy machine only takes longer. */
-const longTimeout = { timeout: 120_000 };
+const longTimeout = { timeout: 20_000 };
 
 /** Produces to the current leader, through changes of leader. */
 async function send(topic: string, partition: number, value: string): Promise<void> {

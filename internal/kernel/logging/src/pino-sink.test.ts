@@ -113,7 +113,7 @@ it.skipIf(!existsSync('/dev/full'))('reports once that a file cannot be written 
     onError: (error) => errors.push(error),
   });
   sink.write(line);
-  await vi.waitFor(() => expect(errors).toHaveLength(1), { timeout: 120_000 });
+  await vi.waitFor(() => expect(errors).toHaveLength(1), { timeout: 20_000 });
   sink.write(line);
   await sink.drain();
   expect(errors).toEqual([expect.objectContaining({ code: 'ENOSPC' })]);

@@ -5,6 +5,9 @@ import { SavedState } from '../src/saving/saved-state.ts';
 import { type StartOptions, startBackup, World } from './running-backup.ts';
 import { topicId } from './simulated-metadata.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 const warning = 'stopping before the backup has confirmed the newest records';
 const mebibyte = 'x'.repeat(1024 * 1024);
 
@@ -46,16 +49,18 @@ it('fills its objects with the records of a single busy partition', async () => 
 });
 
 describe('a shutdown', () => {
-  it('saves a backlog of several segments', async () => {
-    const world = new World();
-    const { stop, warnings } = await startWithBurst(world, 67);
-    const stoppedMs = world.clock.wallTimeMs();
-    await stop();
-    const position = await storedPosition(world);
-    expect(position?.endOffset).toBe(68);
-    expect(position?.completeMs).toBeGreaterThanOrEqual(stoppedMs);
-    expect(warnings()).toEqual([]);
-  });
+  if (isFull) {
+    it('saves a backlog of several segments', async () => {
+      const world = new World();
+      const { stop, warnings } = await startWithBurst(world, 67);
+      const stoppedMs = world.clock.wallTimeMs();
+      await stop();
+      const position = await storedPosition(world);
+      expect(position?.endOffset).toBe(68);
+      expect(position?.completeMs).toBeGreaterThanOrEqual(stoppedMs);
+      expect(warnings()).toEqual([]);
+    });
+  }
 
   it('saves records that compaction has overtaken', async () => {
     const world = new World();

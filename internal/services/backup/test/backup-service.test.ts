@@ -13,6 +13,9 @@ import { keysIn, maxDelayMs, startBackup, World } from './running-backup.ts';
 import { SimulatedLog } from './simulated-cluster.ts';
 import { topicId } from './simulated-metadata.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 const dayMs = 86_400_000;
 
 /** The position of the partition, as another broker or a restore reads it. */
@@ -67,35 +70,37 @@ it('a store that does not respond is reported, and does not hold up the end of t
   expect(logger.lines.at(-1)?.message).toBe('stopping before the backup has confirmed the newest records');
 });
 
-it('a store that was away for a day gets everything, and meanwhile nothing counts as copied', async () => {
-  let isAway = false;
-  const world = new World();
-  const { service, logger, advance, stop } = startBackup(world, {
-    delayMs: 600_000,
-    before(request) {
-      if (!isAway || request !== 'put') return;
-      throw new ObjectStoreError('STORE_UNREACHABLE', 'the bucket does not respond', { retriable: true });
-    },
+if (isFull) {
+  it('a store that was away for a day gets everything, and meanwhile nothing counts as copied', async () => {
+    let isAway = false;
+    const world = new World();
+    const { service, logger, advance, stop } = startBackup(world, {
+      delayMs: 600_000,
+      before(request) {
+        if (!isAway || request !== 'put') return;
+        throw new ObjectStoreError('STORE_UNREACHABLE', 'the bucket does not respond', { retriable: true });
+      },
+    });
+    world.append('before');
+    await advance();
+    expect(service.status.lagMs).toBe(0);
+    isAway = true;
+    for (let hour = 0; hour < 24; hour++) {
+      world.append(`hour ${hour}`, 10);
+      await advance(dayMs / 24);
+      expect(service.copiedRecords(topicId, 0, 0)?.endOffset).toBe(0);
+    }
+    expect(service.status.lagMs).toBeGreaterThanOrEqual(dayMs);
+    const { sinceMs = 0 } = service.status.failure ?? {};
+    expect(world.clock.wallTimeMs() - sinceMs).toBeGreaterThan(dayMs - 600_000);
+    isAway = false;
+    await advance(1_200_000);
+    expect(service.status).toMatchObject({ lagMs: 0, failure: undefined });
+    expect(logger.lines.at(-1)?.message).toMatch(/^the backup can .* again$/);
+    expect((await storedPosition(world))?.endOffset).toBe(241);
+    await stop();
   });
-  world.append('before');
-  await advance();
-  expect(service.status.lagMs).toBe(0);
-  isAway = true;
-  for (let hour = 0; hour < 24; hour++) {
-    world.append(`hour ${hour}`, 10);
-    await advance(dayMs / 24);
-    expect(service.copiedRecords(topicId, 0, 0)?.endOffset).toBe(0);
-  }
-  expect(service.status.lagMs).toBeGreaterThanOrEqual(dayMs);
-  const { sinceMs = 0 } = service.status.failure ?? {};
-  expect(world.clock.wallTimeMs() - sinceMs).toBeGreaterThan(dayMs - 600_000);
-  isAway = false;
-  await advance(1_200_000);
-  expect(service.status).toMatchObject({ lagMs: 0, failure: undefined });
-  expect(logger.lines.at(-1)?.message).toMatch(/^the backup can .* again$/);
-  expect((await storedPosition(world))?.endOffset).toBe(241);
-  await stop();
-});
+}
 
 it('records that an earlier leader has left do not count as younger than the last pass', async () => {
   const world = new World();

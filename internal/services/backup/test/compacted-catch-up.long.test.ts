@@ -60,3 +60,14 @@ it('keeps the end of a segment while a less compacted leader replaces its middle
   await backup.save();
   expect([backup.lost, backup.restored.get('changed')]).toEqual([[], 'new']);
 });
+
+it('loses only the deleted key while a log is saved again from its start', async () => {
+  const backup = await backupWithOldValues(true);
+  backup.write('deleted', null);
+  backup.write('first', 'large', segmentBytes);
+  backup.write('changed', 'new');
+  backup.compact(0, 1, 3);
+  backup.log.tombstonesFromOffset = 4;
+  await backup.save();
+  expect([backup.lost, backup.restored.get('changed')]).toEqual([['deleted'], 'new']);
+});

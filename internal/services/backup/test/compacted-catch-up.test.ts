@@ -1,17 +1,5 @@
 import { expect, it } from 'vitest';
-import { segmentBytes } from '../src/format/needed-segments.ts';
 import { backupWithOldValues, CompactedBackup, mebibyte } from './compacted-backup.ts';
-
-it('loses only the deleted key while a log is saved again from its start', async () => {
-  const backup = await backupWithOldValues(true);
-  backup.write('deleted', null);
-  backup.write('first', 'large', segmentBytes);
-  backup.write('changed', 'new');
-  backup.compact(0, 1, 3);
-  backup.log.tombstonesFromOffset = 4;
-  await backup.save();
-  expect([backup.lost, backup.restored.get('changed')]).toEqual([['deleted'], 'new']);
-});
 
 it('keeps a key that is written again and compacted while the segment is read', async () => {
   const backup = await backupWithOldValues(false);

@@ -23,6 +23,9 @@ import { saveEverything } from './save-everything.ts';
 import { SimulatedLog } from './simulated-cluster.ts';
 import { clusterId, metadataOf, topicId } from './simulated-metadata.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 /** More than one object of recent records takes. */
 const recentBytes = 9 * 1024 * 1024;
 
@@ -57,7 +60,7 @@ async function restore(store: ObjectStore) {
 
 it.each([
   { name: 'recent objects', sizeBytes: recentBytes, epoch: 0, metadata: {} },
-  { name: 'segments', sizeBytes: segmentBytes, epoch: 0, metadata: {} },
+  ...(isFull ? [{ name: 'segments', sizeBytes: segmentBytes, epoch: 0, metadata: {} }] : []),
   { name: 'a new leader', sizeBytes: recentBytes, epoch: 1, metadata: {} },
   { name: 'remote storage', sizeBytes: recentBytes, epoch: 0, metadata: { startOffset: 2 } },
 ])('keeps a moved job in every state of a backup that catches up: $name', async ({ sizeBytes, epoch, metadata }) => {

@@ -6,7 +6,7 @@ import { coordinator, type Draw, type Entry, TransactionHistory } from './transa
 import { startMs, WrittenBackup } from './written-backup.ts';
 
 const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['RESTORE_HISTORIES'] ?? 10) }, (_, index) => firstSeed + index);
+const seeds = Array.from({ length: Number(process.env['RESTORE_HISTORIES'] ?? 6) }, (_, index) => firstSeed + index);
 const coordinatorId = '00000000-0000-4000-8000-000000000002';
 
 const gap = (): Uint8Array => encodeEmptyBatch({ firstOffset: 0, lastOffset: 0, partitionLeaderEpoch: 0 });

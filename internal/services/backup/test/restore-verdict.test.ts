@@ -13,6 +13,9 @@ import { restoredMetadata } from '../src/restoring/restored-metadata.ts';
 import { metadataOf, topicId } from './simulated-metadata.ts';
 import { batchesOf, startMs, WrittenBackup } from './written-backup.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 function only<T>(values: Iterable<T>): T {
   const [first] = values;
   if (first === undefined) throw new Error('the metadata has no topic or no broker');
@@ -174,7 +177,11 @@ describe('a damaged segment', () => {
 
   it('never gives a record another offset or hides a loss, wherever it has a wrong bit', async () => {
     const { backup, segment } = await backupWith(batches);
-    for (let position = 0; position < sizeOf(batches); position += position < sizeOf(batches.slice(0, 1)) ? 2 : 5) {
+    for (
+      let position = 0;
+      position < sizeOf(batches);
+      position += (position < sizeOf(batches.slice(0, 1)) ? 2 : 5) * (isFull ? 1 : 3)
+    ) {
       await backup.flip(segment, position, position % 8);
       const [verification, report] = [await backup.verify(), await backup.restore()];
       const expected = Array.from('abcdefghi', (value, offset) =>
@@ -546,23 +553,25 @@ describe('the startup settings of the saved brokers', () => {
   });
 });
 
-it('names a compacted partition while a full segment has replaced values whose successors are not saved', async () => {
-  const { backup } = await backupWith(batchesOf('a', 'b', 'c'), { 'cleanup.policy': 'compact' });
-  const large = encodeRecordBatch([{ value: new Uint8Array(segmentBytes) }], {
-    baseOffset: 1,
-    partitionLeaderEpoch: 0,
+if (isFull) {
+  it('names a compacted partition while a full segment has replaced values whose successors are not saved', async () => {
+    const { backup } = await backupWith(batchesOf('a', 'b', 'c'), { 'cleanup.policy': 'compact' });
+    const large = encodeRecordBatch([{ value: new Uint8Array(segmentBytes) }], {
+      baseOffset: 1,
+      partitionLeaderEpoch: 0,
+    });
+    await backup.segment(0, [large], { fromOffset: 0, toOffset: 2 }, 7 * minute);
+    await backup.recent(8 * minute, { 0: { endOffset: 3, completeMs: startMs + minute }, 1: {}, 2: {} });
+    const untilMs = startMs + 7 * minute - 1;
+    const problem = `t-0 is compacted and its upload is unfinished, so recently changed keys may be outdated or missing, and aborted records visible; --until ${new Date(untilMs).toISOString()} restores their earlier values`;
+    expect((await backup.verify()).problems).toEqual([problem]);
+    expect((await backup.restore()).problems).toEqual([problem]);
+    const earlier = await backup.restore({ untilMs });
+    expect([earlier.problems, committedOf(earlier)[0]]).toEqual([[], 'abc']);
+    await backup.segment(0, batchesOf('ab', 'cd').slice(1), undefined, 8 * minute);
+    expect((await backup.verify()).problems).toEqual([]);
   });
-  await backup.segment(0, [large], { fromOffset: 0, toOffset: 2 }, 7 * minute);
-  await backup.recent(8 * minute, { 0: { endOffset: 3, completeMs: startMs + minute }, 1: {}, 2: {} });
-  const untilMs = startMs + 7 * minute - 1;
-  const problem = `t-0 is compacted and its upload is unfinished, so recently changed keys may be outdated or missing, and aborted records visible; --until ${new Date(untilMs).toISOString()} restores their earlier values`;
-  expect((await backup.verify()).problems).toEqual([problem]);
-  expect((await backup.restore()).problems).toEqual([problem]);
-  const earlier = await backup.restore({ untilMs });
-  expect([earlier.problems, committedOf(earlier)[0]]).toEqual([[], 'abc']);
-  await backup.segment(0, batchesOf('ab', 'cd').slice(1), undefined, 8 * minute);
-  expect((await backup.verify()).problems).toEqual([]);
-});
+}
 
 it('names a compacted partition whose markers may have expired, until it is uploaded again from its start', async () => {
   const { backup } = await backupWith(batchesOf('a', 'b'), {

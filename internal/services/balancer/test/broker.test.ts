@@ -19,7 +19,7 @@ it('cluster balance says what would move, moves it once it is on, and is stopped
       expect(text).toMatch(/^balancing is off; 2 partitions would move\n/);
       return text;
     },
-    { timeout: 60_000 },
+    { timeout: 20_000 },
   );
   expect(dryRun).toMatch(/\norders +\d +[12] +3 +next +broker 3 has 0 replicas, and its share is 2\n/);
   expect(await run('cluster', 'balance', '--on')).toMatch(/^balancing is on; /);
@@ -29,7 +29,7 @@ it('cluster balance says what would move, moves it once it is on, and is stopped
       expect(moves).toEqual([]);
       expect(brokers.map(({ replicaCount }: { replicaCount: number }) => replicaCount)).toEqual([2, 2, 2]);
     },
-    { timeout: 60_000 },
+    { timeout: 20_000 },
   );
   expect(await run('cluster', 'balance', '--off')).toMatch(/^balancing is off; nothing has to move\n/);
   expect(await run('cluster', 'settings')).toMatch(/balance\.enable +false +all\n/);

@@ -2,6 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { SimulatedCluster } from './simulated-cluster.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 const spread = (partitionCount: number, replicationFactor: number) =>
   ({ kind: 'automatic', partitionCount, replicationFactor }) as const;
 
@@ -215,7 +218,7 @@ describe('whatever the cluster looks like', () => {
           expect(racksOf(replicas)).toBeGreaterThanOrEqual(racksOf(before.get(name) ?? []));
         expect(cluster.balance()).toEqual([]);
       }),
-      { numRuns: 300 },
+      { numRuns: isFull ? 300 : 60 },
     );
   });
 });

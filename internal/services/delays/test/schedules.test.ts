@@ -8,6 +8,9 @@ import { decodeStoredRecord, scheduleRecord } from '../src/records/stored-record
 import { findShortage } from '../src/schedules/capacity.ts';
 import { createWorld } from './world.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
 const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
@@ -176,18 +179,20 @@ describe('a schedule', () => {
     await clock.until(world.close());
   });
 
-  it('sends all that was missed of a large record', async () => {
-    const world = await createWorld(1);
-    const { clock } = world;
-    await clock.advance(100);
-    await ask(world, 'create', { value: new Uint8Array(500_000) });
-    clock.setWallTime(clock.wallTimeMs() + 6 * hourMs);
-    await clock.advance(2 * minuteMs);
-    const times = await timesOf(world);
-    expect(times.length).toBeGreaterThanOrEqual(36);
-    expect(times).toEqual(Array.from(times, (_, index) => (times[0] ?? 0) + index * 10 * minuteMs));
-    await clock.until(world.close());
-  });
+  if (isFull) {
+    it('sends all that was missed of a large record', async () => {
+      const world = await createWorld(1);
+      const { clock } = world;
+      await clock.advance(100);
+      await ask(world, 'create', { value: new Uint8Array(500_000) });
+      clock.setWallTime(clock.wallTimeMs() + 6 * hourMs);
+      await clock.advance(2 * minuteMs);
+      const times = await timesOf(world);
+      expect(times.length).toBeGreaterThanOrEqual(36);
+      expect(times).toEqual(Array.from(times, (_, index) => (times[0] ?? 0) + index * 10 * minuteMs));
+      await clock.until(world.close());
+    });
+  }
 
   it('stores no further runs while its queue is full, and sends each of them later', async () => {
     const world = await createWorld(1);

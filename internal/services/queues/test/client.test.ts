@@ -1,6 +1,6 @@
 import { connect, NonRetryableError, type Queue, RetryAfter } from '@streambus/client';
 import { fresh, useBroker } from '@streambus-testing/broker';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 
 const hour = 3_600_000;
 const none = { waiting: 0, active: 0, delayed: 0, failed: 0 };
@@ -140,6 +140,7 @@ describe('a queue on a broker, used through the client', () => {
   );
 
   it('lists failed jobs in pages, over several partitions', async () => {
+    using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     const queue = cluster.queue(fresh('pages'), { partitions: 3 });
     const ids = Array.from({ length: 250 }, (_, index) => `job-${index}`);
     await Promise.all(ids.map((id) => queue.add(id, { id })));
@@ -152,6 +153,7 @@ describe('a queue on a broker, used through the client', () => {
     await queue.add('again', { id: 'job-7' });
     expect(await queue.retryFailed()).toBe(249);
     expect([await queue.clear('failed'), await queue.clear('waiting')]).toEqual([1, 250]);
+    expect(warn.mock.calls.join()).toContain('retryFailed has skipped failed jobs');
   });
 
   it('gives workers nothing while it is paused, and no more than its rate limit', async () => {

@@ -19,7 +19,7 @@ async function create(topic: string, headers: Readonly<Record<string, string>>, 
       expect(errorName(response.errorCode)).not.toMatch(/^COORDINATOR_/);
       return response;
     },
-    { timeout: 120_000 },
+    { timeout: 20_000 },
   );
 }
 

@@ -2,7 +2,7 @@ import type { Route, RouteTypes } from '@streambus/console';
 import type { RunningBroker } from 'streambus';
 
 /** For `vi.waitFor`, whose default of one second is too short on a busy machine. */
-export const waiting = { timeout: 120_000, interval: 20 };
+export const waiting = { timeout: process.env['TEST_SET'] === 'ordinary' ? 20_000 : 120_000, interval: 20 };
 
 /** An error that the API returned. */
 export class ApiFailure extends Error {

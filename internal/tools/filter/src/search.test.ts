@@ -2,6 +2,10 @@ import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { adviseOnFilter, compileFilter, type Filterable, FilterError } from './index.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+const scale = isFull ? 10 : 2;
+
 function recordOf(json: string, key = 'k'): Filterable {
   const texts = [Buffer.from(key), Buffer.from(json)] as const;
   const place = { partition: 0, offset: 0, timeMs: 0, size: json.length };
@@ -188,7 +192,7 @@ describe.each([0, 1, 2].map((index) => firstSeed + index))('random searches (TES
 
   it('agree with a plain evaluator', () => {
     const outcomes = new Set<boolean>();
-    for (let round = 0; round < 300; round++) {
+    for (let round = 0; round < 30 * scale; round++) {
       const [text, holds] = createQuery(pick([0, 1, 2]));
       for (const order of several(() => ({ name: pick(names), total: pick(totals) }))) {
         const json = pick([JSON.stringify, escaped])(order);
@@ -202,7 +206,7 @@ describe.each([0, 1, 2].map((index) => firstSeed + index))('random searches (TES
   it('take the operand of a text operator as it is typed, whatever it looks like', () => {
     const pieces = ['0', '1', '01', '.50', '5', '1e3', '-0', 'null', 'true', 'x', '9007199254740993'];
     const methods = { contains: 'includes', startsWith: 'startsWith', endsWith: 'endsWith' } as const;
-    for (let round = 0; round < 1000; round++) {
+    for (let round = 0; round < 100 * scale; round++) {
       const [text, operand] = [several(() => pick(pieces)).join(''), `${pick(pieces)}${pick(['', '', ...pieces])}`];
       const [operator, method] = pick(Object.entries(methods));
       const expression = `${pick(['key', 'value.text'])} ${operator} ${operand}`;
@@ -211,7 +215,7 @@ describe.each([0, 1, 2].map((index) => firstSeed + index))('random searches (TES
   });
 
   it('find a header or field by its path, whichever of the dots are part of a name', () => {
-    for (let round = 0; round < 300; round++) {
+    for (let round = 0; round < 30 * scale; round++) {
       const names = several(() => several(() => pick(['app', '__dlq', 'x-id', 'é', '0'])).join('.'));
       const nest = ([name, ...inner]: readonly string[]): unknown => (name === undefined ? 7 : { [name]: nest(inner) });
       const [header = '', ...inner] = names;
@@ -229,7 +233,7 @@ describe.each([0, 1, 2].map((index) => firstSeed + index))('random searches (TES
   it('find a sentence that a record contains, or refuse it', () => {
     const words = 'user not NOT found and or in is like key size && || & - José 日本 a/b 5 key.pem x:y'.split(' ');
     let found = 0;
-    for (let round = 0; round < 2000; round++) {
+    for (let round = 0; round < 200 * scale; round++) {
       const sentence = several(() => pick(words)).join(' ');
       try {
         expect(finds(sentence, escaped({ message: `: ${sentence}.` })), sentence).toBe(true);

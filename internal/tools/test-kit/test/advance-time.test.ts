@@ -2,6 +2,9 @@ import { connect } from '@streambus/client';
 import { startBroker } from 'streambus/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
 
@@ -28,13 +31,15 @@ it('runs delayed jobs when their time has come, counted from the advanced time',
   }
 });
 
-it('resolves only when all jobs that became due are waiting', async () => {
-  const { broker, cluster } = await start();
-  const mails = cluster.queue('mails');
-  await Promise.all(Array.from({ length: 20_000 }, () => mails.add(0, { delayMs: hourMs })));
-  await broker.advanceTime(hourMs);
-  expect(await mails.counts()).toMatchObject({ waiting: 20_000, delayed: 0 });
-});
+if (isFull) {
+  it('resolves only when all jobs that became due are waiting', async () => {
+    const { broker, cluster } = await start();
+    const mails = cluster.queue('mails');
+    await Promise.all(Array.from({ length: 20_000 }, () => mails.add(0, { delayMs: hourMs })));
+    await broker.advanceTime(hourMs);
+    expect(await mails.counts()).toMatchObject({ waiting: 20_000, delayed: 0 });
+  });
+}
 
 it('ends backoffs, and leaves an active job with its worker', async () => {
   const { broker, cluster } = await start();

@@ -49,7 +49,7 @@ const coordinate = (groupId: string): Promise<unknown> =>
       const { coordinators } = await client.call(apis.findCoordinator, 4, { keyType: 0, coordinatorKeys: [groupId] });
       expect(coordinators).toMatchObject([{ errorCode: 0 }]);
     },
-    { timeout: 120_000, interval: 20 },
+    { timeout: 20_000, interval: 20 },
   );
 
 /** Runs calls one after the other. */
@@ -269,7 +269,7 @@ describe('what time does', () => {
         expect(joined[0]).toBe('NONE');
         return joined;
       },
-      { timeout: 120_000, interval: 20 },
+      { timeout: 20_000, interval: 20 },
     );
     await broker.expireSession(groupId);
     expect((await beat(epoch))[0]).toBe('UNKNOWN_MEMBER_ID');

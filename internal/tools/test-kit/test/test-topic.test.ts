@@ -106,7 +106,7 @@ it('reads committed records alone, and counts those that a group has not process
         expect(begun.errorCode).toBe(0);
         return begun;
       },
-      { timeout: 120_000, interval: 20 },
+      { timeout: 20_000, interval: 20 },
     );
     const options = { producerId, producerEpoch, baseSequence: 0, isTransactional: true };
     const records = encodeRecordBatch([{ value }], options);

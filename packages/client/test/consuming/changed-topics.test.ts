@@ -3,7 +3,14 @@ import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { nullable, text, topic } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
-import { collect, createSkippingClock, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
+import {
+  collect,
+  collectWarnings,
+  createSkippingClock,
+  numbered,
+  unique,
+  useRealCluster,
+} from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 const pricesOf = (name: string) => topic(name, { key: text, value: nullable(text) });
@@ -25,6 +32,7 @@ it.each(['table', 'read'] as const)('%s finishes if the log is truncated before 
 });
 
 it('restores the values of a table that truncated records had overwritten or deleted', async () => {
+  const warnings = collectWarnings();
   const prices = pricesOf(await real.topic());
   const kept = { tea: '1', milk: '2', rum: '3' };
   await real.connect().sendAll(
@@ -52,6 +60,7 @@ it('restores the values of a table that truncated records had overwritten or del
   });
   await expect.poll(() => changes).toEqual(['tea 9', 'milk undefined', 'tea undefined', 'tea 1', 'milk 2']);
   expect(Object.fromEntries(table)).toEqual(kept);
+  expect(warnings.join()).toContain('of a table is not compacted');
 });
 
 it('reads to the end of partitions that were added after the client had cached the topic', async () => {
@@ -73,6 +82,7 @@ it('starts a group at the end of a topic that was recreated after the client had
 });
 
 it('follows a topic that is recreated with fewer partitions, also while a table loads', async () => {
+  const warnings = collectWarnings();
   const [name, other] = [await real.topic(2), real.connect()];
   await other.send(name, { key: 'tea', value: '1', partition: 1 });
   const loaded = await real.connect().table(name);
@@ -90,6 +100,7 @@ it('follows a topic that is recreated with fewer partitions, also while a table 
   recreated.resolve();
   expect((await loading).size).toBe(0);
   await expect.poll(() => loaded.size).toBe(0);
+  expect(warnings.join()).toContain('of a table is not compacted');
 });
 
 it('does not take the end of a recreated topic for that of the records in a table', async () => {
@@ -122,12 +133,14 @@ it('does not take the end of a recreated topic for that of the records in a tabl
 });
 
 it('fails a reader whose topic its own client deletes', async () => {
+  const warnings = collectWarnings();
   const clock = createSkippingClock();
   const [name, cluster] = [await real.topic(), real.connect({}, { clock })];
   const errors: unknown[] = [];
   await cluster.table(name, { onError: (error) => errors.push(error) });
   await cluster.admin.deleteTopic(name);
   await expect.poll(clock.skipping(1000, () => errors)).toMatchObject([{ code: 'CLIENT_TOPIC_MISSING' }]);
+  expect(warnings.join()).toContain('of a table is not compacted');
 });
 
 it('fails both members of a partition whose topic is deleted, and a new consumer of the cached topic', async () => {

@@ -3,7 +3,15 @@ import { defer, NetworkError } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { nodePorts } from '../../src/connection/node-ports.ts';
 import { type ClientPorts, CloseError, type ConsumerHandle } from '../../src/index.ts';
-import { collect, createSkippingClock, forever, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
+import {
+  collect,
+  collectWarnings,
+  createSkippingClock,
+  forever,
+  numbered,
+  unique,
+  useRealCluster,
+} from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 
@@ -246,6 +254,7 @@ it.each(['end', undefined] as const)('lets a handler finish a read with until: %
 });
 
 it('keeps tables current for a transaction, which can also open tables and reads', async () => {
+  const warnings = collectWarnings();
   const [name, cluster] = [await real.topic(), real.connect()];
   const table = await cluster.table(name);
   const [started, proceed, changed] = [defer<void>(), defer<void>(), defer<void>()];
@@ -264,6 +273,7 @@ it('keeps tables current for a transaction, which can also open tables and reads
   proceed.resolve();
   expect(await sizes).toEqual([1, 1, 1]);
   await closed;
+  expect(warnings.join()).toContain('of a table is not compacted');
 });
 
 it.each([

@@ -12,6 +12,9 @@ import {
 } from '../../src/index.ts';
 import { collect, collectWarnings, isExternal, unique, useRealCluster } from '../support/real-cluster.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 const real = useRealCluster();
 
 /** Sends the records to a new topic, and lets a group give up on each. */
@@ -23,8 +26,9 @@ async function fail(records: readonly OutgoingRecord[], config = {}, deadConfig 
   const consumer = cluster.run(source, { group, deadLetterTopic: dead, concurrency: 50, onError() {} }, ({ key }) => {
     throw new NonRetryableError(`cannot bill ${key}`);
   });
-  await expect.poll(async () => (await real.values(dead)).length).toBe(records.length);
+  await expect.poll(() => consumer.status().lag).toBe(0);
   await consumer.close();
+  expect(await real.values(dead)).toHaveLength(records.length);
   return { cluster, source, dead, group };
 }
 
@@ -94,20 +98,24 @@ it('sends each dead letter once, whichever filters select it', async () => {
   expect((await replayDeadLetters(cluster, dead, { ...onlyBob, source, to, includeReplayed: true })).replayed).toBe(1);
 });
 
-it('keeps the receipts of finished steps when it is interrupted', async () => {
-  const { cluster, source, dead } = await fail(
-    Array.from({ length: 700 }, (_, index) => ({ key: `${index}`, value: 'x' })),
-  );
-  const to = await real.topic();
-  const stop = new AbortController();
-  const filter: DeadLetterFilter['filter'] = ({ record }) => {
-    if (record.offset === 600) stop.abort(new Error('enough'));
-    return true;
-  };
-  await expect(replayDeadLetters(cluster, dead, { source, to, filter, signal: stop.signal })).rejects.toThrow('enough');
-  expect((await replayDeadLetters(cluster, dead, { source, to })).replayed).toBe(200);
-  expect(new Set((await all(cluster, to)).map(({ key }) => String(key))).size).toBe(700);
-});
+if (isFull) {
+  it('keeps the receipts of finished steps when it is interrupted', async () => {
+    const { cluster, source, dead } = await fail(
+      Array.from({ length: 700 }, (_, index) => ({ key: `${index}`, value: 'x' })),
+    );
+    const to = await real.topic();
+    const stop = new AbortController();
+    const filter: DeadLetterFilter['filter'] = ({ record }) => {
+      if (record.offset === 600) stop.abort(new Error('enough'));
+      return true;
+    };
+    await expect(replayDeadLetters(cluster, dead, { source, to, filter, signal: stop.signal })).rejects.toThrow(
+      'enough',
+    );
+    expect((await replayDeadLetters(cluster, dead, { source, to })).replayed).toBe(200);
+    expect(new Set((await all(cluster, to)).map(({ key }) => String(key))).size).toBe(700);
+  });
+}
 
 it('does not take a dead letter of a recreated topic for a replayed one', async () => {
   const { cluster, source, dead } = await fail(orders.slice(0, 1));

@@ -101,6 +101,7 @@ it.each(methods)('%s leaves out the value of a dead letter that is too large', a
 });
 
 it.each(methods)('%s retries a dead letter that fails without calling the handler again', async (method) => {
+  const warnings = collectWarnings();
   // A compacted topic refuses records without a key.
   const [name, dead] = [await real.topic(), await real.topic(1, { 'cleanup.policy': 'compact' })];
   const [group, cluster] = [unique('g'), real.connect()];
@@ -116,6 +117,7 @@ it.each(methods)('%s retries a dead letter that fails without calling the handle
   await expect.poll(() => real.committed(group, name)).toEqual({ 0: 1 });
   await expect.poll(() => real.values(dead)).toEqual(['coffee']);
   expect(calls).toBe(1);
+  expect(warnings.join()).toContain('is compacted');
 });
 
 it.each(methods)('%s skips a NonRetryableError, and does not count a RetryAfter as a failure', async (method) => {
@@ -223,6 +225,7 @@ it('delivers records that can be spread, logged and serialized', async () => {
     ],
   });
   await cluster.send(name, { key: 'customer-8', value: 'no JSON' });
+  const warnings = collectWarnings();
   const orders = topic(name, { key: text, value: json() });
   const [order, invalid] = await collect(cluster.read(orders, { until: 'end', group: undefined }));
   if (order === undefined) throw new Error('the order is missing');
@@ -230,7 +233,7 @@ it('delivers records that can be spread, logged and serialized', async () => {
   expect(inspect(order)).toContain("item: 'tea'");
   expect(JSON.parse(JSON.stringify(invalid))).toMatchObject({ offset: 1, key: 'customer-8' });
   expect(() => ({ ...invalid })).toThrow('is not valid');
-  const warnings = collectWarnings();
+  expect(warnings.splice(0)).toEqual([expect.stringContaining('JSON.stringify omits the invalid value')]);
   await cluster.send(copies, { ...order, value: 'packed', partition: undefined });
   expect(warnings).toEqual([]);
   await cluster.send(copies, { ...order, value: 'packed' });

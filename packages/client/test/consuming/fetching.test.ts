@@ -2,11 +2,12 @@ import { apis, errorCodes } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { ClientError, type ClientPorts } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
-import { collect, unique, useRealCluster } from '../support/real-cluster.ts';
+import { collect, collectWarnings, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 
 it('fails a table whose credentials are refused when it reconnects', async () => {
+  const warnings = collectWarnings();
   const name = await real.topic();
   const interceptor = new Interceptor();
   const refusal = new ClientError('CLIENT_LOGIN', 'the broker refused authentication');
@@ -18,6 +19,7 @@ it('fails a table whose credentials are refused when it reconnects', async () =>
   interceptor.on(apis.fetch, () => 'drop');
   await expect.poll(() => errors).toMatchObject([{ code: 'CLIENT_LOGIN' }]);
   expect(() => table.get('coffee')).toThrow('refused authentication');
+  expect(warnings.join()).toContain('of a table is not compacted');
 });
 
 it('fetches again after UNKNOWN_SERVER_ERROR', async () => {

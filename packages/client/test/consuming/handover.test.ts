@@ -5,6 +5,9 @@ import { type Cluster, NonRetryableError, RetryAfter, type RunOptions } from '..
 import { Interceptor } from '../support/intercept.ts';
 import { collectWarnings, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 const real = useRealCluster();
 const hourMs = 3_600_000;
 const protocols = [
@@ -83,14 +86,16 @@ it('repeats no finished part of a batch that was being bisected, and skips no ot
   expect([done, await drain(topic, { group }, 12)]).toEqual([upTo(6), upTo(12).slice(6)]);
 });
 
-it('continues far beyond a stuck record, and hands over only that one', async () => {
-  const [topic, group, cluster] = [await real.topic(), unique('g'), real.connect()];
-  await cluster.sendAll(topic, [{ key: 'hot', value: '0' }, ...numbered(25_000).slice(1)]);
-  const { consumer, done } = runAhead(cluster, topic, { group });
-  await expect.poll(() => done.length).toBe(24_999);
-  await consumer.close();
-  expect(await drain(topic, { group }, 25_000)).toEqual([0]);
-});
+if (isFull) {
+  it('continues far beyond a stuck record, and hands over only that one', async () => {
+    const [topic, group, cluster] = [await real.topic(), unique('g'), real.connect()];
+    await cluster.sendAll(topic, [{ key: 'hot', value: '0' }, ...numbered(25_000).slice(1)]);
+    const { consumer, done } = runAhead(cluster, topic, { group });
+    await expect.poll(() => done.length).toBe(24_999);
+    await consumer.close();
+    expect(await drain(topic, { group }, 25_000)).toEqual([0]);
+  });
+}
 
 it('stops taking records before their ranges would not fit', async () => {
   const [topic, group, cluster] = [await real.topic(), unique('g'), real.connect()];

@@ -53,7 +53,7 @@ it.each([
     }
   };
   start();
-  await expect.poll(() => [done.size, [...failed]], { timeout: 25_000 }).toEqual([harmless, ['poison']]);
+  await expect.poll(() => [done.size, [...failed]]).toEqual([harmless, ['poison']]);
   expect(crashes).toBe(limit.crashes);
   const advice = warnings.filter((warning) => String(warning).includes('set the option maxCrashes'));
   expect(advice).toHaveLength(limit.maxCrashes === undefined ? groups.length : 0);

@@ -134,6 +134,7 @@ it('rejects when a transaction stays open for timeoutMs', async () => {
 });
 
 it('drops values whose tombstones may have been deleted before it read them', async () => {
+  const warnings = collectWarnings();
   const [name, writer] = [await real.topic(), real.connect()];
   await writer.send(name, { key: 'tea', value: '1' });
   const broker = new Interceptor();
@@ -144,12 +145,14 @@ it('drops values whose tombstones may have been deleted before it read them', as
   await writer.admin.deleteRecords([{ topic: name, partition: 0, offset: 2 }]);
   broker.off(apis.fetch);
   await expect.poll(() => Object.fromEntries(table)).toEqual({ milk: '2' });
+  expect(warnings.join()).toContain('of a table is not compacted');
 });
 
 it.for([
   [0, 1],
   [1, 0],
 ])('loads the newer record of a key that has moved from partition %i to %i', async ([from, to]) => {
+  const warnings = collectWarnings();
   const cluster = real.connect();
   const prices = topic(await real.topic(2, compact), { key: text, value: nullable(text) });
   const timestamp = Date.now();
@@ -168,6 +171,7 @@ it.for([
   expect(Object.fromEntries(table)).toEqual({ coffee: 'new', milk: 'new' });
   await cluster.send(prices, { ...older, key: 'coffee', value: 'live' });
   await expect.poll(() => table.get('coffee')).toBe('live');
+  expect(warnings.join()).toContain('without a newer timestamp');
 });
 
 it.each([

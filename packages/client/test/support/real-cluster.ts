@@ -1,8 +1,6 @@
-import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { once } from 'node:events';
-import { fileURLToPath } from 'node:url';
 import type { Clock } from '@streambus/runtime';
+import { type RunningBroker, startBroker } from 'streambus';
 import { afterAll, beforeAll, onTestFinished, vi } from 'vitest';
 import { nodePorts } from '../../src/connection/node-ports.ts';
 import { type ClientPorts, type Cluster, type ConnectOptions, createCluster } from '../../src/index.ts';
@@ -11,8 +9,6 @@ import { type ClientPorts, type Cluster, type ConnectOptions, createCluster } fr
 const external = process.env['TEST_KAFKA_BOOTSTRAP'];
 /** Tests of what only StreamBus has are then skipped. */
 export const isExternal = external !== undefined;
-/** The broker depends on this package, so it is run as a program instead of being imported. */
-const program = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
 
 /** A name that no earlier test has used, even on a cluster that outlives the tests. */
 export const unique = (prefix: string): string => `${prefix}-${randomUUID().slice(0, 8)}`;
@@ -33,15 +29,15 @@ export interface RealCluster {
 export function useRealCluster(): RealCluster {
   let bootstrap = '';
   let shared: Cluster;
-  let stop = async (): Promise<void> => {};
+  let broker: RunningBroker | undefined;
   beforeAll(async () => {
-    if (external === undefined) ({ bootstrap, stop } = await startBroker());
-    else bootstrap = external;
+    if (external === undefined) broker = await startBroker();
+    bootstrap = broker?.bootstrap ?? external ?? '';
     shared = createCluster(bootstrap, {}, nodePorts(undefined));
   });
   afterAll(async () => {
     await shared?.close();
-    await stop();
+    await broker?.close();
   });
   return {
     get bootstrap() {
@@ -50,7 +46,7 @@ export function useRealCluster(): RealCluster {
     connect(options = {}, ports = {}) {
       const cluster = createCluster(bootstrap, options, { ...nodePorts(undefined), ...ports });
       // What a test leaves unfinished on purpose is not its subject here.
-      onTestFinished(() => cluster.close({ timeoutMs: 5000 }).catch(() => {}));
+      onTestFinished(() => cluster.close({ timeoutMs: 2000 }).catch(() => {}));
       return cluster;
     },
     async topic(partitions = 1, config = {}, prefix = 'orders') {
@@ -64,30 +60,6 @@ export function useRealCluster(): RealCluster {
     },
     async values(topic) {
       return (await collect(shared.read(topic, { until: 'end' }))).map(({ value }) => String(value));
-    },
-  };
-}
-
-async function startBroker(): Promise<{ bootstrap: string; stop(): Promise<void> }> {
-  const settings = ['--storage=memory', '--kafka-listen=127.0.0.1:0', '--admin-listen=none', '--log-level=error'];
-  const child = spawn(process.execPath, [program, 'dev', ...settings], { stdio: ['ignore', 'pipe', 'inherit'] });
-  const kill = (): boolean => child.kill('SIGKILL');
-  process.once('exit', kill);
-  const exited = once(child, 'exit').finally(() => process.off('exit', kill));
-  const bootstrap = await new Promise<string>((resolve, reject) => {
-    let output = '';
-    child.stdout.setEncoding('utf8').on('data', (text: string) => {
-      output += text;
-      const address = /^streambus ready kafka=(\S+) /m.exec(output)?.[1];
-      if (address !== undefined) resolve(address);
-    });
-    exited.then(() => reject(new Error('the broker ended before it was ready; is apps/broker built?')), reject);
-  });
-  return {
-    bootstrap,
-    async stop() {
-      kill();
-      await exited;
     },
   };
 }

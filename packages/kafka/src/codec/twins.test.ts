@@ -19,6 +19,9 @@ import type { Decode } from './compile-decode.ts';
 import type { Encode } from './compile-encode.ts';
 import { requestLayout, responseLayout } from './messages.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 /** Messages of each version and direction; the long tests try more. */
 const runs = Number(process.env['CODEC_RUNS'] ?? 1);
 
@@ -60,7 +63,8 @@ function layoutsOf(name: string): Layout[] {
   if (api === undefined) return [];
   const { minVersion, maxVersion } = versionsOf(api);
   const versions = Array.from({ length: maxVersion - minVersion + 1 }, (_, index) => minVersion + index);
-  return versions.flatMap((version) => [requestLayout(api, version), responseLayout(api, version)]);
+  const tried = isFull ? versions : [...new Set([minVersion, maxVersion])];
+  return tried.flatMap((version) => [requestLayout(api, version), responseLayout(api, version)]);
 }
 
 const consumerProtocol: Layout[] = [consumerProtocolSubscription, consumerProtocolAssignment].flatMap((schema) =>
@@ -72,7 +76,7 @@ const cases: [name: string, layouts: Layout[]][] = [
   ['ConsumerProtocol', consumerProtocol],
 ];
 
-describe('compiled codecs and their plain twins, every version, both directions', () => {
+describe('compiled codecs and their plain twins, in both directions', () => {
   it.each(cases)('%s: write the same bytes, and both read back what was written', (_, layouts) => {
     for (const layout of layouts) {
       const [fast, plain] = [compiledEncoder(layout), plainEncoder(layout)];

@@ -8,6 +8,9 @@ import { compressLz4Frame, decompressLz4Frame } from './portable-lz4.ts';
 import { portableSnappy } from './portable-snappy.ts';
 import { blockDecompressedBytes } from './snappy-framing.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 const maxBytes = 1_000_000;
 
 /** Literals, runs and repetitions of all lengths, some of them across blocks. */
@@ -41,7 +44,7 @@ describe.each(codecs)('$name in JavaScript', ({ compress, decompress, sizeOf, na
       expect(bytes.equals(nativeDecompress(Buffer.from(compress(bytes))))).toBe(true);
       expect(bytes.equals(decompress(nativeCompress(bytes)))).toBe(true);
     });
-    fc.assert(property, { numRuns: 200 });
+    fc.assert(property, { numRuns: isFull ? 200 : 40 });
   });
 
   it('compresses repetitions', () => {
@@ -63,7 +66,7 @@ describe.each(codecs)('$name in JavaScript', ({ compress, decompress, sizeOf, na
       }
       expect(nativeDecompress(damaged).equals(read)).toBe(true);
     });
-    fc.assert(property, { numRuns: 1000 });
+    fc.assert(property, { numRuns: isFull ? 1000 : 200 });
   });
 });
 

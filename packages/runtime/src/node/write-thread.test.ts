@@ -28,7 +28,7 @@ async function writeBytes(name: string, count: number): Promise<number> {
   return poolWrites.mock.calls.length;
 }
 
-beforeAll(() => vi.waitUntil(async () => (await writeBytes('start', 10)) < 10, { timeout: 60_000 }), 60_000);
+beforeAll(() => vi.waitUntil(async () => (await writeBytes('start', 10)) < 10, { timeout: 20_000 }));
 
 afterAll(() => {
   for (const spy of spies) spy.mockRestore();

@@ -36,7 +36,8 @@ class Xoshiro128 implements SeededRandom {
 
   uint32(): number {
     const state = this.#state;
-    const [a = 0, b = 0, c = 0, d = 0] = state;
+    // An array pattern would create an iterator for each number.
+    const { 0: a = 0, 1: b = 0, 2: c = 0, 3: d = 0 } = state;
     const result = Math.imul(rotateLeft(Math.imul(b, 5), 7), 9) >>> 0;
     const mixedC = c ^ a;
     const mixedD = d ^ b;
@@ -61,7 +62,9 @@ class Xoshiro128 implements SeededRandom {
   }
 
   bytes(length: number): Uint8Array {
-    return Uint8Array.from({ length }, () => this.uint32() >>> 24);
+    const bytes = new Uint8Array(Math.max(0, length));
+    for (let index = 0; index < bytes.length; index++) bytes[index] = this.uint32() >>> 24;
+    return bytes;
   }
 
   fork(): SeededRandom {

@@ -6,6 +6,9 @@ import { passesScan } from '../../src/json-schema/scan.ts';
 import { planOf } from '../../src/json-schema/scan-plan.ts';
 import { schemaPairs, values } from './random-schemas.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 function problemOf(check: () => unknown): string | undefined {
   try {
     check();
@@ -50,11 +53,11 @@ it('accepts valid records without the parser', () => {
   expect(records.map((record) => passesScan(plan, Buffer.from(record)))).toEqual([true, true]);
 });
 
-it('agrees with decoding when any one byte is changed, added or removed', () => {
+it('agrees with decoding when one byte is changed, added or removed', () => {
   const schema = new JsonSchema(JSON.stringify(order));
   const bytes = [...Buffer.from('"\\,:[]{}019-+.eEu t\n\0'), 0x80, 0xc3];
   for (const record of records.map((text) => Buffer.from(text)))
-    for (let at = 0; at <= record.length; at++)
+    for (let at = 0; at <= record.length; at += isFull ? 1 : 5)
       for (const added of [[], ...bytes.map((byte) => [byte])])
         for (const removed of [0, 1])
           expectAgreement(schema, Buffer.from([...record].toSpliced(at, removed, ...added)));
@@ -83,7 +86,7 @@ it('agrees with decoding for random schemas', () => {
         expectAgreement(nested as JsonSchema, Buffer.from(JSON.stringify([value])));
       }
     }),
-    { numRuns: 100 },
+    { numRuns: isFull ? 100 : 30 },
   );
 });
 

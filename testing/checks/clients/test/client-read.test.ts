@@ -1,6 +1,6 @@
 import { type Assign, type Cluster, connect, json, type ReadOptions, text, topic } from '@streambus/client';
 import { startBroker, type TestBroker } from 'streambus/testing';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 
 let broker: TestBroker;
 beforeAll(async () => {
@@ -126,6 +126,7 @@ it('takes part in groups whose members assign the partitions, with an assignor o
 });
 
 it('begins at the end with a group, and skips nothing that comes later', async () => {
+  using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   await using cluster = connect(broker.bootstrap);
   await Promise.all(numbers(0, 30).map((value) => cluster.send('news', { value, partition: Number(value) % 3 })));
   const options = { group: 'readers', from: 'end' } as const;
@@ -149,4 +150,5 @@ it('begins at the end with a group, and skips nothing that comes later', async (
   await cluster.send('news', { value: 'c', partition: 4 });
   await using next = connect(broker.bootstrap);
   expect((await take(next, 3)).toSorted()).toEqual(['a', 'b', 'c']);
+  expect(warn.mock.calls.join()).toContain("from: 'end' does not apply");
 });

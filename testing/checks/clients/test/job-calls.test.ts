@@ -169,6 +169,8 @@ describe('closing a client', () => {
 it('lets finished jobs and records be collected although their signals have listeners', async () => {
   setFlagsFromString('--expose-gc');
   const collectGarbage: () => void = runInNewContext('gc');
+  // With other flags, V8 would refuse the compile cache in all later files.
+  setFlagsFromString('--no-expose-gc');
   const { broker, cluster } = await startJobBroker();
   const uploads: WeakRef<object>[] = [];
   const handler = (_job: unknown, attempt: Attempt): void => {

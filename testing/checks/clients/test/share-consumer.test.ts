@@ -113,7 +113,7 @@ it('tells the last failure of a record from those before', async () => {
   await worker.run(
     async (record) => {
       if (record.text() === 'hopeless') throw new Error('never');
-      await vi.waitFor(() => expect(errors).toHaveLength(5), { timeout: 120_000 });
+      await vi.waitFor(() => expect(errors).toHaveLength(5), { timeout: 20_000 });
       void worker.stop();
     },
     { concurrency: 2 },
@@ -130,7 +130,7 @@ it('reports that a record is archived after it was released too often, or reject
       if (record.text() === 'bad') void record.reject();
       if (record.text() === 'done') void record.accept();
       if (record.text() !== 'last') throw new Error('reason');
-      await vi.waitFor(() => expect(errors).toHaveLength(3), { timeout: 120_000 });
+      await vi.waitFor(() => expect(errors).toHaveLength(3), { timeout: 20_000 });
       void worker.stop();
     },
     { concurrency: 2 },
@@ -277,7 +277,7 @@ it('names all topics that do not exist, and reads the others', async () => {
   const done: string[] = [];
   await worker.run(async (record) => {
     done.push(record.text());
-    await vi.waitFor(() => expect(errors).not.toEqual([]), { timeout: 120_000 });
+    await vi.waitFor(() => expect(errors).not.toEqual([]), { timeout: 20_000 });
     void worker.stop();
   });
   expect(done).toEqual(['job']);

@@ -17,9 +17,7 @@ const deviations: Readonly<Record<string, readonly object[]>> = {
 
 /** The long tests replay all recordings of a group. */
 const filesOf = (group: string): string[] =>
-  readdirSync(join(directory, group)).filter(
-    (_, index) => process.env['TEST_RECORDINGS'] === 'all' || index % 20 === 0,
-  );
+  readdirSync(join(directory, group)).filter((_, index) => process.env['TEST_RECORDINGS'] === 'all' || index === 0);
 
 describe.each(['api', 'avro', 'json', 'protobuf'])('the registry responds as recorded: %s', (group) => {
   it.each(filesOf(group))('%s', async (file) => {

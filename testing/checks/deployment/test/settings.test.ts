@@ -34,7 +34,7 @@ it('the service may write the audit log where the manual has it', () => {
 
 it('alerts recommend commands that there are', async () => {
   const text = readRepositoryFile('deploy/prometheus/streambus.rules.yml');
-  const commands = [...text.matchAll(/"streambus ([^"]+)"/g)].map(([, words = '']) => words.split(' '));
+  const commands = [...new Set(text.match(/(?<="streambus )[^"]+(?=")/g))].map((words) => words.split(' '));
   expect(commands.length).toBeGreaterThan(1);
   for (const words of commands) {
     const options = words.filter((word) => word.startsWith('--'));

@@ -5,18 +5,26 @@ import { expect, it } from 'vitest';
 import { root } from '../src/root.ts';
 import { findReceivedAny } from '../src/types/find-any.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 const client = join(root, 'packages/client/src/index.ts');
 
-it('with the type option exact, the client returns no any, and passes none to a callback', async () => {
-  await using directory = await makeTemporaryDirectory();
-  const [program, from] = [join(directory.path, 'exact.mts'), JSON.stringify(client)];
-  await writeFile(program, `export * from ${from};\ndeclare module ${from} { interface TypeOptions { exact: true } }`);
-  expect(findReceivedAny(program)).toEqual([]);
-  // The same program without the option shows that the search reaches the client.
-  await writeFile(program, `export * from ${from};`);
-  const members = new Set(findReceivedAny(program).map((path) => path.split('.').at(-1)));
-  expect([...members].sort()).toEqual(['result', 'scheduledAt', 'setConcurrency']);
-});
+if (isFull) {
+  it('with the type option exact, the client returns no any, and passes none to a callback', async () => {
+    await using directory = await makeTemporaryDirectory();
+    const [program, from] = [join(directory.path, 'exact.mts'), JSON.stringify(client)];
+    await writeFile(
+      program,
+      `export * from ${from};\ndeclare module ${from} { interface TypeOptions { exact: true } }`,
+    );
+    expect(findReceivedAny(program)).toEqual([]);
+    // The same program without the option shows that the search reaches the client.
+    await writeFile(program, `export * from ${from};`);
+    const members = new Set(findReceivedAny(program).map((path) => path.split('.').at(-1)));
+    expect([...members].sort()).toEqual(['result', 'scheduledAt', 'setConcurrency']);
+  });
+}
 
 it('finds an any in results and in the arguments of callbacks, but not in what a program supplies', () => {
   expect(findReceivedAny(join(import.meta.dirname, 'planted-any.ts'))).toEqual([

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Far longer than any wait takes, even on a busy machine. */
-const deadlineMs = 120_000;
+/** Far longer than any wait takes, even on a busy machine, and shorter than the timeout of a test. */
+const deadlineMs = process.env['TEST_SET'] === 'ordinary' ? 20_000 : 120_000;
 const pollMs = 20;
 
 /** Waits for a promise, or rejects with a description at the deadline. */

@@ -2,7 +2,7 @@ import { silentLogger } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { type AnyChannel, bytesCodec, defineChannel } from '@streambus/transport';
 import { createMemoryTransportHub } from '@streambus/transport/testing';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { PeerRpc } from './peer-rpc.ts';
 
 /* Brokers of 0.1.0 and 0.2.0 send and expect these bytes: the kind, a big-endian id, and the body. */
@@ -60,6 +60,7 @@ it('a broker sends requests and cancellations, and reads responses and failures'
 });
 
 it('a broker reads requests and cancellations, and sends responses and failures without a body', async () => {
+  using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   const { rpc, exchange } = await connect();
   expect(await exchange('00 00000007 aa')).toEqual(['03 00000007']);
   const waiting: AbortSignal[] = [];
@@ -73,6 +74,7 @@ it('a broker reads requests and cancellations, and sends responses and failures 
   expect(await exchange('00 01020304 bb')).toEqual(['03 01020304']);
   expect(await exchange('00 00000008 cc', '02 00000008')).toEqual([]);
   expect(waiting.map(({ aborted }) => aborted)).toEqual([true]);
+  expect(warn.mock.calls.join()).toContain('has failed: secret');
 });
 
 it('a repeated id does not start a second handler', async () => {

@@ -5,6 +5,9 @@ import { createManualClock, createMemoryDisk } from '@streambus/runtime/testing'
 import { expect, it } from 'vitest';
 import { RestoredLog } from './restored-log.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 const mebibyte = 1024 * 1024;
 
 /** Restores one backup segment, which has the offsets from 0 up to `toOffset`. @returns the written end offset */
@@ -49,13 +52,17 @@ it('takes saved segments that are larger than what a log lets wait', async () =>
   expect(await restore(batches, 40)).toBe(40);
 });
 
-it('takes a batch above the default frame limit of a log', async () => {
-  expect(await restore([batchAt(0, 65 * mebibyte)], 1)).toBe(1);
-});
+if (isFull) {
+  it('takes a batch above the default frame limit of a log', async () => {
+    expect(await restore([batchAt(0, 65 * mebibyte)], 1)).toBe(1);
+  });
+}
 
-it('fills compacted offsets after a batch that is larger than the queue of a log', async () => {
-  expect(await restore([batchAt(0, 33 * mebibyte), batchAt(5, 1)], 10)).toBe(10);
-});
+if (isFull) {
+  it('fills compacted offsets after a batch that is larger than the queue of a log', async () => {
+    expect(await restore([batchAt(0, 33 * mebibyte), batchAt(5, 1)], 10)).toBe(10);
+  });
+}
 
 it('fails if the background sync of a full segment fails after the last write', async () => {
   const written = Promise.withResolvers<void>();

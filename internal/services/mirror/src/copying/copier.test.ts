@@ -47,6 +47,7 @@ function mirror({ partitions = 12, backlog = 1000, perSecond = 0, limit = 10, ro
       copies: {
         append({ length }: Uint8Array) {
           partition.logEndOffset += length / recordBytes;
+          partition.highWatermark = partition.logEndOffset;
           return { kind: 'copied', endOffset: partition.logEndOffset, sizeBytes: length };
         },
       },

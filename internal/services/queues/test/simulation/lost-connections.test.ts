@@ -1,5 +1,5 @@
 import { delay } from '@streambus/runtime';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { createWorld, lockMs, type World } from '../world.ts';
 import { Brokers } from './brokers.ts';
 import { WorkerProcess } from './worker-process.ts';
@@ -31,6 +31,7 @@ it.each([
   [12_000, ['first starts']],
   [2 * lockMs, ['first starts', 'first stops', 'second starts']],
 ])('a job does not run beside itself when the proxy of its worker is down for %i ms', async (downMs, expected) => {
+  using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   await using world = await createWorld(1);
   using run = await startJob(world, true);
   run.first.isCutOff = true;
@@ -39,6 +40,7 @@ it.each([
   run.first.isCutOff = false;
   await world.clock.advance(2 * lockMs);
   expect(run.events).toEqual(expected);
+  expect(warn.mock.calls.join()).toContain('no broker responds');
 });
 
 it.each([

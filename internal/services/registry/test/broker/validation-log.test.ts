@@ -23,7 +23,7 @@ it('warns in the log and in commands if content validation applies to neither ke
   const warned = { code: 0, stderr: expect.stringContaining(`checks nothing in ${topic}`) };
   expect(await test.run(['topics', 'create', topic, ...content, '--strict'])).toMatchObject({ code: 2 });
   expect(await test.run(['topics', 'create', topic, ...content])).toMatchObject(warned);
-  await vi.waitFor(() => expect(linesAbout(topic, 'checks nothing')).toHaveLength(1), { timeout: 30_000 });
+  await vi.waitFor(() => expect(linesAbout(topic, 'checks nothing')).toHaveLength(1), { timeout: 20_000 });
 
   const alter = (...args: string[]) => test.run(['topics', 'alter', topic, ...args]);
   expect(await alter('--config', 'confluent.key.schema.validation=true')).toMatchObject({ code: 0, stderr: '' });

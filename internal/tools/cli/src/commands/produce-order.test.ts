@@ -58,7 +58,7 @@ it('sends the only record of a pipe that stays open', async () => {
     readerOf(recordsOf('0:5'), () => open.promise),
     { isLive: true },
   );
-  await vi.waitFor(() => expect(events).toEqual([1]), { timeout: 60_000 });
+  await vi.waitFor(() => expect(events).toEqual([1]), { timeout: 20_000 });
   open.resolve();
   await ended;
   expect(events).toEqual([1]);

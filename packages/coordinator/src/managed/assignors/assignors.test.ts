@@ -4,6 +4,9 @@ import { finishSteps } from '../../../test/finish-steps.ts';
 import type { Assignment, AssignmentMember, PartitionsByTopic, Assignor as SteppedAssignor } from './assignor.ts';
 import { consumerAssignors, shareAssignor as steppedShareAssignor } from './assignors.ts';
 
+/** Set by the long test of the same name. */
+const isFull = process.env['TEST_FULL'] === 'true';
+
 type Assignor = (...input: Parameters<SteppedAssignor>) => Assignment;
 
 const atOnce =
@@ -102,7 +105,7 @@ function expectNoMove(assignor: Assignor, { topics, after }: Case, assignment: A
   expect(assignor(reversed, topics)).toEqual(assignment);
 }
 
-const runs = { numRuns: 150 };
+const runs = { numRuns: isFull ? 150 : 50 };
 
 describe('uniform', () => {
   it('spreads equal subscriptions evenly with as few moves as possible', () => {

@@ -7,7 +7,7 @@ import { untilSettled } from '../../src/data-directories/settled.ts';
 import { startStoredBrokers } from './stored-brokers.ts';
 
 /** One sample of each released format without backups. The long test opens the others. */
-export const quickSamples = ['version-1/three-brokers', 'version-4/three-brokers'];
+export const quickSamples = ['version-4/three-brokers'];
 
 /** What replicas copied from their leaders since their brokers started. */
 async function copiedBytes(brokers: readonly RunningBroker[]): Promise<number> {
