@@ -1,5 +1,5 @@
 import { getEventListeners } from 'node:events';
-import { type AskOptions, ask, refusalReasons } from '@streambus/transport';
+import { type AskOptions, ask, createTransport, refusalReasons } from '@streambus/transport';
 import { describe, expect, it, vi } from 'vitest';
 import { encodeContent, encodeHello, encodeRefusal } from '../src/wire/hello.ts';
 import { concat, messageFrame } from './support/frame-bytes.ts';
@@ -50,6 +50,7 @@ describe.each(['required', 'preferred'] as const)('with TLS %s', (use) => {
       expect(warnings).toHaveLength(fallsBack ? 1 : 0);
       // A fallback holds for one connection only.
       node.tls.result = certified('node-9');
+      node.tls.clientUsesTls = false;
       node.network.resetConnections();
       await node.clock.advance(1000);
       expect(node.firstPeer()?.encrypted).toBe(true);
@@ -219,6 +220,12 @@ describe('a one-off request', () => {
     expect(respond.mock.calls).toEqual([[content, { address: { host: '127.0.0.1', port: 1 }, names: ['a', 'b'] }]]);
   });
 
+  it('has no names without TLS', async () => {
+    const respond = vi.fn(async () => content);
+    await (await startScriptedNode({ respond })).dial(request);
+    expect(respond.mock.calls).toMatchObject([[content, { names: [] }]]);
+  });
+
   it.each(refusalReasons)('that is refused as %s is retriable only if that may pass', async (reason) => {
     const node = await startScriptedNode();
     await node.listen(9, encodeRefusal({ reason, detail: 'why' }));
@@ -262,4 +269,46 @@ describe('a one-off request', () => {
     const asked = ask({ address: addressOf(5), question: content, credentials }, { clock, network });
     await expect(clock.until(asked)).rejects.toThrow("need the dependency 'tls'");
   });
+});
+
+it.each([
+  [undefined, /or it requires TLS, which this node does not use$/],
+  [certified('node-9'), /^the peer closed the connection$/],
+  ['TLS_HANDSHAKE', /^TLS failed; this node uses TLS with every peer$/],
+  ['TLS_TIMEOUT', /^TLS failed$/],
+] as const)('a failed attempt hints at a mismatch of TLS only where that is likely: %#', async (result, detail) => {
+  const node = await startScriptedNode(result && { tls: { credentials } });
+  node.tls.result = result ?? untrusted;
+  const accepted = await node.listen(9);
+  await node.setPeers(9);
+  accepted[0]?.connection.end();
+  await node.take();
+  expect(node.firstPeer()?.lastFailure?.detail).toMatch(detail);
+});
+
+it('reloading credentials does not enable TLS', async () => {
+  const { transport } = await startScriptedNode();
+  expect(() => transport.reloadCredentials(credentials)).toThrow('was made without tls');
+});
+
+it('stop waits for the listener to close, and refuses the connections that arrive meanwhile', async () => {
+  const { clock, network, dial, transport: previous } = await startScriptedNode();
+  await previous.stop();
+  const mayClose = Promise.withResolvers<void>();
+  const listen = network.listen.bind(network);
+  vi.spyOn(network, 'listen').mockImplementation(async (address, accept) => {
+    const listener = await listen(address, accept);
+    return { address, close: () => mayClose.promise.then(() => listener.close()) };
+  });
+  const transport = createTransport(
+    { clusterId: 'test', nodeId: 5, listen: addressOf(5), channels: [kept] },
+    { clock, network },
+  );
+  await transport.start();
+  const stopped = vi.fn();
+  void transport.stop().then(stopped);
+  expect([(await dial()).closed, stopped.mock.calls]).toEqual([true, []]);
+  mayClose.resolve();
+  await clock.settle();
+  expect(stopped).toHaveBeenCalled();
 });

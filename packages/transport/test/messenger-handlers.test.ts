@@ -197,3 +197,13 @@ it('an envelope has a known kind and an unsigned id of 32 bits, and the texts of
   const long = encodeRejection({ type: 'busy', message: 'x'.repeat(1001), code: 7 });
   expect(decodeRejection(long)).toEqual({ type: 'busy', message: 'x'.repeat(1000), code: 7 });
 });
+
+it('a failed call to a peer does not make the messenger forget the handlers of that peer', async () => {
+  const node = createScriptedMessenger();
+  node.deliver('request', 1, 'a');
+  node.setResult('stopped');
+  node.request('b');
+  await node.take();
+  node.disconnect();
+  expect(started(node)).toEqual(['a aborted']);
+});

@@ -21,6 +21,9 @@ describe.each(['request', 'write'] as const)('pending calls of %s', (call) => {
         const { maxPendingCalls = 65_536, maxPendingBytes = 268_435_456 } = limit;
         expect(node.errors.get('x')).toMatchObject({
           retriable: true,
+          message: expect.stringContaining(
+            call === 'request' ? "request 'echo' to node 2" : "message 'notes' to node 2",
+          ),
           reason: `too many calls are pending; at most ${maxPendingCalls} calls and ${maxPendingBytes} bytes are allowed (maxPendingCalls, maxPendingBytes)`,
         });
         expect(node.clock.pendingTimers).toBe(2);

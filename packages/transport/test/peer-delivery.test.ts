@@ -350,10 +350,10 @@ describe('guests', () => {
     transport.setGuests?.(peers, [dropped]);
     transport.setPeers([]);
     expect(await exchange()).toEqual(['d', 'unknown-peer', 'queued']);
-    remove();
+    remove?.();
     expect(await exchange()).toEqual(['unknown-peer', 'queued']);
     transport.receive(dropped, () => received.push('successor'));
-    remove();
+    remove?.();
     expect(await exchange()).toContain('successor');
     transport.setGuests?.([], [dropped]);
     expect([await node.take(), raw.closed]).toEqual([['guest up 1', 'guest down 1'], true]);

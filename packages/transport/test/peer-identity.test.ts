@@ -87,6 +87,12 @@ describe('an announced address', () => {
     expect(await node.take()).toEqual(events);
   });
 
+  it('needs no certificate without TLS', async () => {
+    const node = await startScriptedNode();
+    await node.greet(3, announcing);
+    expect(await node.take()).toEqual(['address 3 4077']);
+  });
+
   it('of a connected peer is reported only with a connection that replaces the present one', async () => {
     const node = await startScriptedNode({ peers: [peerOf(1)] });
     await node.connect(1, processOf(2));
@@ -176,4 +182,14 @@ it('readDialler names a node only by its complete hello', () => {
   const hello = encodeHello(helloOf(3, 5));
   const starts = [hello, hello.subarray(0, -1), encodeContent('question', hello), ping];
   expect(starts.map(readDialler)).toEqual([3, undefined, 'stranger', 'stranger']);
+});
+
+it('a peer that a listener removes at once announces no address, and delivers nothing', async () => {
+  const node = await startScriptedNode();
+  const handler = vi.fn();
+  node.transport.receive(kept, handler);
+  node.transport.subscribe({ onPeerUp: () => node.transport.setPeers([]) });
+  await node.listen(9, encodeHello(helloOf(9, 5, announcing)), messageFrame(0, Buffer.of(1)));
+  await node.setPeers(9);
+  expect([await node.take(), handler.mock.calls]).toEqual([['up 9', 'down 9 removed', 'removed 9'], []]);
 });

@@ -3,7 +3,9 @@ import { nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createMemoryNetwork, createSeededRandom, overwriteReturnedMemory } from '@streambus/runtime/testing';
 import { bytesCodec, createTransport, defineChannel, type Transport } from '@streambus/transport';
 import { expect, it } from 'vitest';
+import { firstChunk, messageFrame, nextChunk } from './support/frame-bytes.ts';
 import { longTimeouts } from './support/long-timeouts.ts';
+import { peerOf, startScriptedNode } from './support/scripted-node.ts';
 
 const channel = defineChannel({ name: 'records', codec: bytesCodec, reusesMemory: true });
 /** It keeps what is written until the next turn, as a system with full buffers does. */
@@ -45,3 +47,23 @@ it('messages of a channel that reuses memory arrive intact, while both sides ove
   expect(damaged).toEqual([]);
   await Promise.all([sender.stop(), receiver.stop()]);
 });
+
+it.each([true, false])(
+  'with reusesMemory %s, sent and received buffers are returned only if allowed',
+  async (reusesMemory) => {
+    overwriteReturnedMemory();
+    const bytes = defineChannel({ name: 'c', codec: bytesCodec, reusesMemory });
+    const node = await startScriptedNode({ peers: [peerOf(1)], channels: [bytes] });
+    const raw = await node.connect(1);
+    const sent = takeMemory(1).fill(7);
+    node.transport.send(1, bytes, sent);
+    await node.take();
+    expect(sent[0] !== 7).toBe(reusesMemory);
+    const received: Uint8Array[] = [];
+    node.transport.receive(bytes, (_from, message) => received.push(message));
+    const seven = Uint8Array.of(7);
+    await node.say(raw, messageFrame(0, seven), firstChunk(0, 2, seven), nextChunk(0, seven));
+    expect(received.map(([first]) => first !== 7)).toEqual([reusesMemory, reusesMemory]);
+    expect(node.logger.lines.map(({ message }) => message).at(-1)).toBe('peer connected');
+  },
+);

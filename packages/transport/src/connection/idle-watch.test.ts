@@ -230,3 +230,14 @@ function bound(clock: Clock): Clock {
     nextTurn: (callback) => clock.nextTurn(callback),
   };
 }
+
+it('does not tick at a deadline between two ticks that new data have moved', async () => {
+  const clock = createManualClock();
+  const ticks: number[] = [];
+  const onTick = () => void ticks.push(clock.monotonicMs());
+  const idleWatch = new IdleWatch(clock, { tickMs: 100, idleTimeoutMs: 350 }, { onTick, onIdle: () => {} });
+  await clock.advance(320);
+  idleWatch.heard();
+  await clock.advance(100);
+  expect(ticks).toEqual([100, 200, 300, 400]);
+});

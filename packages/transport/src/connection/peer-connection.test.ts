@@ -455,3 +455,16 @@ it('one that was lost before it was started is lost when it starts', async () =>
   await clock.settle();
   expect([network.openEnds, clock.pendingTimers]).toEqual([0, 0]);
 });
+
+it('an acknowledgement is sent once, and the next only after another 64 KiB', async () => {
+  const { clock, peer } = await createStarted();
+  for (const [bytes, expected] of [
+    [65_531, ['acknowledge', 'pong']],
+    [65_530, ['pong']],
+    [0, ['acknowledge', 'pong']],
+  ] as const) {
+    peer.say(messageFrame(0, new Uint8Array(bytes)), counterFrame('ping', 1));
+    await clock.settle();
+    expect(types(peer.take()).toSorted()).toEqual(expected);
+  }
+});

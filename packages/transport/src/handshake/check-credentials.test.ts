@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { certified, credentials, startScriptedNode } from '../../test/support/scripted-node.ts';
 import { checkCredentials, requirePem } from './check-credentials.ts';
 import { problemOfRenewal } from './check-renewal.ts';
+import { checkPeerCertificate } from './verify-certificate.ts';
 
 const hex = (text: string): Buffer => Buffer.from(text, 'hex');
 
@@ -86,6 +87,7 @@ describe('a renewed certificate', () => {
     ['551d25', critical, '300a06082b06010505070301', undefined],
     ['2a0304', '', '0500', undefined],
     ['2a0304', notCritical, '0500', undefined],
+    ['2a0304', critical, '', 'critical extension'],
     ['2a0304', critical, '0500', 'critical extension'],
     ['2a551d0f', critical, '0500', 'critical extension'],
     ['551d0f01', critical, '0500', 'critical extension'],
@@ -109,6 +111,8 @@ it('a certificate is valid from its first to its last millisecond, with any one 
   const checkAt = (nowMs: number) =>
     checkCredentials(tls, credentials, { nodeId: 1, certificateNames: ['c', 'b'], nowMs, present: undefined });
   expect([10, 20].map(checkAt)).toEqual([certificate, certificate]);
+  const use = { nodeId: 1, certificateNames: ['c'], nowMs: 10, present: undefined };
+  expect(() => checkCredentials(tls, credentials, use)).toThrow('needs the name');
   expect(() => checkAt(9)).toThrow('is not valid before');
   expect(() => checkAt(21)).toThrow('expired');
 });
@@ -126,3 +130,12 @@ it.each(['certificate', 'privateKey', 'authorities'])(
     else expect(withBytes).toThrow(`${name} must be a string`);
   },
 );
+
+it.each([
+  [['x', 'b'], undefined],
+  [['x', 'B'], "node 1 needs a certificate with the name 'a' or 'b'; this one has: x, B"],
+  [[], "node 1 needs a certificate with the name 'a' or 'b'; this one has: none"],
+])('the certificate of a peer needs one of its names, as written: %j', (names, detail) => {
+  expect(checkPeerCertificate(certified(...names), 1, ['a', 'b'])?.detail).toBe(detail);
+  expect(checkPeerCertificate(certified(...names), 1, [])?.reason).toBe('certificate-name');
+});

@@ -1,6 +1,6 @@
 import { type Deferred, defer, silentLogger } from '@streambus/runtime';
 import { createSeededRandom } from '@streambus/runtime/testing';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { connectPair, RawPeer } from '../../test/support/connection-pair.ts';
 import { bytesCodec, defineChannel } from '../api/channel.ts';
 import { resolveOptions } from '../api/resolve-options.ts';
@@ -180,4 +180,20 @@ it('a queued message that is too large for the peer is dropped on connection, an
   await clock.settle();
   expect(told).toEqual(['unreachable 2 peer-down', 'up 2 2', 'room 2 c', 'unreachable 2 too-large']);
   expect(peer.outbox.senders[0]?.drops).toMatchObject({ 'queue-full': 1, 'too-large': 2 });
+});
+
+it.each(['an attempt', 'a last attempt', 'a connection'])('a stop resolves only when %s has ended', async (what) => {
+  const { clock, dials, link, peer, raw } = await createWorld();
+  peer.start();
+  if (what === 'a connection') dials[0]?.resolve({ type: 'connected', link, hello });
+  await clock.settle();
+  raw.stopReading();
+  const stopped = vi.fn();
+  void (what === 'a last attempt' ? peer.deliverAndStop() : peer.stop('removed')).then(stopped);
+  await clock.advance(what === 'a last attempt' ? 1000 : 0);
+  expect(stopped).not.toHaveBeenCalled();
+  dials[0]?.resolve(refused);
+  raw.destroy();
+  await clock.settle();
+  expect(stopped).toHaveBeenCalled();
 });

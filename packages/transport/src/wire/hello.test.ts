@@ -229,3 +229,11 @@ describe('what is no handshake is refused with the byte that shows it', () => {
     );
   });
 });
+
+it.each([{}, { canPause: true }, { address: { host: 'h', port: 65_535 } }] as const)(
+  'a hello with the smallest limits keeps its optional fields: %j',
+  (optional) => {
+    const hello = { ...someHello, maxMessageBytes: 1, idleTimeoutMs: 1, ...optional };
+    expect(decodeWhole(encodeHello(hello))).toEqual({ type: 'hello', hello });
+  },
+);
