@@ -53,6 +53,18 @@ describe('a node that stops', () => {
     expect(snapshot.state).not.toBe('pending');
   });
 
+  it.each(['DISK_IO', 'DISK_FULL'] as const)('stays stopped if a last write ends with %s', async (code) => {
+    const script = await startFollower();
+    const { node, stepped } = script;
+    const release = stepped.hold(logWrite);
+    await script.replicate(entries(2, 2, 2));
+    const stopping = node.stop();
+    stepped.memory.failNext({ operation: 'write', code });
+    await release();
+    await stopping;
+    expect([node.status().phase, script.events]).toEqual(['stopped', [{ type: 'leader', leader: 0, term: 2 }]]);
+  });
+
   it('during its start or a campaign releases everything', async () => {
     const starting = new ScriptedNode();
     void starting.node.start();
@@ -109,6 +121,13 @@ describe('a node fails', () => {
     const again = new ScriptedNode({}, stepped);
     expect(await stepped.inOrder(() => again.node.start()).catch(showError)).toBe('STATE_MACHINE_FAILED unknown');
     expect([again.node.status().phase, again.resources, again.events.length]).toEqual(['stopped', 0, 1]);
+  });
+
+  it('when it cannot read a snapshot that it has installed', async () => {
+    const script = await startFollower();
+    script.stepped.fail(/^read \/raft\/snapshot$/);
+    await script.install(position(9, 2));
+    expect(showError(script.node.status().failure)).toBe('STORAGE_FAILED unknown');
   });
 
   it('when apply throws, and then replaces no lost file with that state', async () => {
@@ -197,5 +216,6 @@ it('a node that is removed ends its calls after an election timeout without a le
   await clock.advance(100);
   expect(calls.map(({ state }) => state)).toEqual(['REMOVED unknown', 'REMOVED rejected']);
   expect(script.events.at(-1)).toEqual({ type: 'removed', index: 2 });
+  expect(node.status().isRemoved).toBe(true);
   expect(await node.readBarrier().catch(showError)).toBe('REMOVED rejected');
 });

@@ -56,6 +56,8 @@ describe('a node', () => {
     for (const type of ['preVote', 'vote'] as const) await script.receive(3, type, { term: 5, index: 9, logTerm: 4 });
     await script.clock.advance(2500);
     expect([...script.take('preVoteResponse'), ...script.take('voteResponse'), ...script.take('preVote')]).toEqual([]);
+    await script.receive(2, 'heartbeat', { term: 2 });
+    expect(script.node.status().leader).toBe(2);
   });
 
   it.each(['preVote', 'vote'] as const)('postpones its campaign only while it grants a %s', async (type) => {
@@ -351,6 +353,8 @@ describe('a node whose disk does not keep up', () => {
       await script.notify('onPeerGone', 2);
       await script.clock.advance(50);
       expect(script.take('preVote')).toHaveLength(ticksSince === 30 ? 2 : 0);
+      await script.clock.advance(200);
+      expect(script.take('preVote').length > 0).toBe(ticksSince >= 29);
     },
   );
 
@@ -395,4 +399,31 @@ it('a node stores the ids of members only, and says that it is new only without 
   for (const id of [3, 4, 5])
     await script.deliver('introduction', id, { type: 'introduce', storageId: 'new', hasAccepted: true });
   expect(script.takeIntroductions().map(({ type }) => type)).toEqual(['refuse', 'accept', 'refuse']);
+});
+
+it('a session is closed only when that entry is applied', async () => {
+  const script = await startLeader();
+  const opening = script.node.openSession();
+  await script.clock.settle();
+  await script.acknowledge(2);
+  const closing = watch((await opening).close());
+  await script.clock.settle();
+  expect(closing.state).toBe('pending');
+  await script.acknowledge(2);
+  expect([closing.state, script.node.status().sessions]).toEqual(['resolved', 0]);
+});
+
+it.each([
+  ['leads', false],
+  ['follows', false],
+  ['has no leader', true],
+])('a node that %s follows a guest after two election timeouts: %s', async (state, follows) => {
+  const script = await (state === 'leads' ? startLeader() : startFollower());
+  await script.notify('onPeerDown', 3);
+  await script.notify('onGuestUp', 3);
+  await script.connect(3);
+  await (follows ? script.clock.advance(2000) : script.tick(20));
+  await script.deliver('forward', 3, { type: 'propose', batch: 1, data: [encode('\0')] });
+  await script.receive(3, 'heartbeat', { term: 9 });
+  expect([script.node.status().leader === 3, script.takeForwards()]).toEqual([follows, []]);
 });

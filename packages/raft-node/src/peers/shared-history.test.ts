@@ -21,3 +21,9 @@ it('a member that the receiver has met needs no digests', async () => {
   expect(sharesHistory(known, 4, 3, { type: 'introduce', storageId: 'four', hasAccepted: false })).toBe(true);
   expect(sharesHistory(known, 4, 3, { type: 'introduce', storageId: 'other', hasAccepted: false })).toBe(false);
 });
+
+it('an introduction has at most 32 digests', async () => {
+  const known = createKnownPeersInMemory();
+  for (let id = 1; id <= 33; id++) await known.remember(id, `storage ${id}`);
+  expect(historyDigests(known, 1, 2)).toHaveLength(32);
+});

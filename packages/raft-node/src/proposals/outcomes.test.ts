@@ -83,7 +83,7 @@ describe('a forwarded proposal', () => {
   it('waits for the connection for its own maxLeaderWaitMs, and is never sent after its rejection', async () => {
     const script = await startFollower({ maxLeaderWaitMs: 300 });
     await script.notify('onPeerDown', 2);
-    const first = watch(script.node.propose(data));
+    const first = watch(script.node.propose(data, { signal: new AbortController().signal }));
     await script.clock.advance(200);
     const second = watch(script.node.propose(encode('b')));
     await script.clock.advance(100);

@@ -162,6 +162,19 @@ describe('proposeOnce', () => {
     expect([await inFlight(), call.state, call.error?.cause]).toEqual([['b 1.2.2'], `ABORTED ${outcome}`, 'why']);
   });
 
+  it('is not rejected with an earlier call that gets no new session, if it may be applied', async () => {
+    const { openings, propose, end, inFlight } = rig();
+    const calls = [propose('a'), propose('b')];
+    await end('b', lost);
+    await end('a', expired);
+    openings.push(stopped);
+    expect([await inFlight(10), ...calls.map(({ state }) => state)]).toEqual([
+      ['b 1.2.2'],
+      'STOPPED rejected',
+      'pending',
+    ]);
+  });
+
   it('is rejected, not unknown, while its session cannot be opened', async () => {
     const { openings, propose, inFlight } = rig();
     const abort = new AbortController();
@@ -235,6 +248,7 @@ describe('a prepared proposal', () => {
     const session = await shared.get({});
     const [first, proposal] = [session.prepare(encode('first')), session.prepare(encode('a'))];
     session.prepare(encode('last'));
+    expect(() => session.prepare('text' as never)).toThrow('the data of the proposal');
     const call = watch(proposal.submit());
     await end('a', error);
     expect(call.error).toBe(error);

@@ -318,6 +318,14 @@ describe('the receiver of a snapshot', () => {
     },
   );
 
+  it('starts the next transfer only after the cleanup of a failed one', async () => {
+    const { stepped, step, offer, piece } = await rig(false);
+    await offer();
+    const release = stepped.hold(/^remove/);
+    await piece(0, { data: bytes.toReversed() });
+    expect([await offer(), await step(release)]).toEqual(['(failed: superseded)', '(started), accept 0']);
+  });
+
   it('keeps the file of an earlier run while it cannot open it, and reports that it checks it', async () => {
     const { stepped, offer, tick } = await rig(false);
     await stepped.put(

@@ -121,6 +121,14 @@ describe('a batch that is reported as durable', () => {
     expect(await readAcknowledgedEnd(stepped.memory, '/raft/log-end')).toBe(4);
   });
 
+  it('with a snapshot no longer counts the bytes of the replaced log', async () => {
+    const { clock, storage, append } = await rig();
+    await clock.until(append('', { entries: entries(2, 30, 1) }));
+    expect(storage.logBytes).toBeGreaterThan(200);
+    await clock.until(append('', { snapshot }));
+    expect(storage.logBytes).toBeLessThan(20);
+  });
+
   it('has its commit index also without entries', async () => {
     const { clock, append, restart } = await rig();
     await clock.until(append('', { entries: entries(2, 4, 1), hardState: hardState(1, 0, 1) }));

@@ -1,3 +1,4 @@
+import type { Log } from '@streambus/log';
 import { MemoryStorage } from '@streambus/raft';
 import { readWholeFile } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
@@ -19,6 +20,7 @@ import { writeFounder } from './found-cluster.ts';
 import { minForcedMark, minRestoredMark, readIdentity, showClusterVoters, writeIdentity } from './identity.ts';
 import { LogExtent } from './log-extent.ts';
 import type { LogRecord } from './log-record.ts';
+import { findLostSegment } from './lost-segment.ts';
 import { appendRecord, openRecords } from './stored-log.ts';
 
 const addresses = { 1: 'a:1', 2: 'b:2' };
@@ -77,6 +79,24 @@ describe('a new directory', () => {
     }
   });
 
+  it('survives a power failure below directories that were not synced', async () => {
+    const stepped = new SteppedDisk();
+    const directory = '/a/b/c/raft';
+    await stepped.memory.makeDirectory(directory);
+    await stepped.inOrder(() => openStorage(stepped, { directory }));
+    stepped.crash();
+    expect((await stepped.inOrder(() => openStorage(stepped, { directory }))).isNew).toBe(false);
+  });
+
+  it('of a founder gets no identity if its first record cannot be written', async () => {
+    const stepped = new SteppedDisk();
+    stepped.fail(logWrite, 'DISK_FULL');
+    expect(await stepped.inOrder(() => writeFounder(founder, stepped.ports)).catch(showError)).toBe(
+      'STORAGE_FULL rejected retriable',
+    );
+    expect(await stepped.names()).not.toContain('identity');
+  });
+
   it('of one of several founders is marked with its state, and is refused without that', async () => {
     const stepped = new SteppedDisk();
     await stepped.inOrder(() => writeFounder({ ...founder, addresses }, stepped.ports));
@@ -132,6 +152,26 @@ describe('a start', () => {
     await stepped.clock.until(append('', { entries: entries(10, 10, 2) }));
     stepped.crash();
     expect(contentOf((await open()).storage)).toBe('9 [10:2] term 2 vote 3');
+  });
+
+  it('drops a log of another history, and deletes it only after the record that replaces it', async () => {
+    const { stepped, append, open } = await rig();
+    await stepped.clock.until(append('', { entries: entries(4, 4, 2) }));
+    await stepped.put('/raft/snapshot', snapshotFile(position(3, 5)).bytes);
+    stepped.crash('none');
+    stepped.fail(logWrite, 'DISK_FULL');
+    expect(await open().catch(showError)).toBe('STORAGE_FULL rejected retriable');
+    stepped.crash();
+    expect(contentOf((await open()).storage)).toBe('3 [] term 5 vote 0');
+  });
+
+  it('reads nothing from a directory that it cannot sync', async () => {
+    const { stepped, open } = await rig();
+    stepped.crash('none');
+    stepped.calls.length = 0;
+    stepped.fail(/^syncDirectory \/raft$/);
+    expect(await open().catch(showError)).toBe('STORAGE_FAILED unknown');
+    expect(stepped.calls.filter((call) => call.startsWith('read'))).toEqual([]);
   });
 
   it('reads every field of the identity, and no later format', async () => {
@@ -316,4 +356,16 @@ it.each([
   });
   expect([view.firstIndex(), offset, extent.uncoveredBytes]).toEqual([firstIndex, 100 + firstIndex, 20]);
   expect(view.snapshot().metadata).toEqual(metadata);
+});
+
+it('a segment is not lost before its first write, nor shorter than a write in progress', async () => {
+  const { stepped } = await rig();
+  const segments = [
+    { baseOffset: 0, endOffset: 2, sizeBytes: 10_000 },
+    { baseOffset: 2, endOffset: 3, sizeBytes: 50 },
+  ];
+  const log = { folder: '/raft/log', startOffset: 0, durableEndOffset: 2, endOffset: 3, segments };
+  const find = (change: object) => findLostSegment({ ...log, ...change } as unknown as Log, stepped.memory);
+  expect(await find({})).toBeUndefined();
+  expect((await find({ durableEndOffset: 3, startOffset: 2 }))?.message).toContain('record 2 was deleted');
 });

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { SteppedDisk } from '../../test/fixtures/stepped-disk.ts';
 import { decode, encode } from '../../test/journal.ts';
 import { SessionedStateMachine } from '../sessions/sessioned-state-machine.ts';
+import { readChecksummedLine } from './checksummed-line.ts';
 import { InitialState } from './initial-state.ts';
 
 function rig(isPersistent: boolean | undefined) {
@@ -55,4 +56,13 @@ it.each([
   const { run } = rig(isPersistent);
   await run('a'.repeat(2 ** 20 + 2), 'b');
   expect((await run('b'))[0].length).toBe(length);
+});
+
+it('records a state by its size and CRC32C, which later versions compare', async () => {
+  const { stepped, run } = rig(undefined);
+  await run('ab', '123456789');
+  expect(await readChecksummedLine(stepped.memory, '/raft/initial-state')).toEqual({
+    pieces: ['YQ==', 'Yg=='],
+    left: '9:e3069283',
+  });
 });

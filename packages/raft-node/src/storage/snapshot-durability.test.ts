@@ -1,4 +1,5 @@
 import { DiskError, readWholeFile } from '@streambus/runtime';
+import { createManualClock, createMemoryDisk } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { SteppedDisk } from '../../test/fixtures/stepped-disk.ts';
 import {
@@ -195,4 +196,24 @@ it('a large snapshot is synced every 8 MiB, so that it does not delay the log', 
     for (let at = 0; at < bytes.length; at += 2 ** 21) await incoming?.write([bytes.subarray(at, at + 2 ** 21)]);
   });
   expect(steps()).toBe('wwwwsw');
+});
+
+it('a slow snapshot yields to the event loop between its pieces', async () => {
+  const clock = createManualClock({ msPerLook: 10 });
+  const store = await FileSnapshotStore.open(createMemoryDisk({ directories: ['/raft'] }), '/raft', clock);
+  const turns = new Set<number>();
+  function* pieces() {
+    for (const _ of [1, 2, 3]) yield Uint8Array.of(turns.add(clock.turn).size);
+  }
+  await clock.until(store.save(metadata, { ...snapshotContent, state: pieces() }));
+  expect(turns.size).toBe(3);
+});
+
+it('a store without a snapshot has lost none, and moves none aside', async () => {
+  const stepped = new SteppedDisk({ directories: ['/raft'] });
+  const store = await stepped.inOrder(() => FileSnapshotStore.open(stepped.disk, '/raft', stepped.clock));
+  await stepped.inOrder(() => store.verify());
+  expect(store.isLost).toBe(false);
+  stepped.fail(/^rename/, 'DISK_DENIED');
+  expect(await stepped.inOrder(() => replacements.saved(store)).catch(showError)).toBe('STORAGE_FAILED unknown');
 });
