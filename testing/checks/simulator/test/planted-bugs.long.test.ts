@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { plantedBugs } from '../src/plant/planted-bugs.ts';
 import { runSwarm } from '../src/swarm/swarm.ts';
+import { everyFocus, kindsOf, seedsPerChange } from './support/swarms.ts';
 import { testSeed } from './support/test-seed.ts';
 
 vi.setConfig({ testTimeout: 900_000 });
@@ -12,6 +13,7 @@ vi.setConfig({ testTimeout: 900_000 });
 const knownSeeds: Readonly<Record<string, number>> = {
   'vote-twice': 2,
   'acknowledge-before-sync': 1,
+  'vote-not-written': 14,
   'commit-by-counting': 4,
   'apply-twice': 2,
   'lease-after-pause': 24,
@@ -22,6 +24,7 @@ const knownSeeds: Readonly<Record<string, number>> = {
   'elect-outside-in-sync': 1,
   'high-watermark-ahead': 1,
   'sent-counts-as-safe': 17,
+  'unsynced-reported-as-safe': 8,
   'no-truncation': 5,
   'missing-files-go-unnoticed': 17,
   'marker-lost': 24,
@@ -63,9 +66,12 @@ const lostRecords = [
   'Liveness of Brokers',
 ];
 
+const earlyPromise = 'Durable Before Promised';
+
 const brokenInvariants: Readonly<Record<string, readonly string[]>> = {
-  'vote-twice': ['Single Vote', 'Election Safety'],
-  'acknowledge-before-sync': ['Acknowledged is Durable', 'Committed Entries Stay', 'Leader Completeness'],
+  'vote-twice': ['Single Vote', 'Election Safety', earlyPromise],
+  'acknowledge-before-sync': [earlyPromise, 'Acknowledged is Durable', 'Committed Entries Stay', 'Leader Completeness'],
+  'vote-not-written': [earlyPromise],
   'commit-by-counting': ['Commitment by Counting'],
   'apply-twice': ['Applied Once', 'Correct Results'],
   'lease-after-pause': ['Read Barrier', 'Linearizability'],
@@ -76,13 +82,14 @@ const brokenInvariants: Readonly<Record<string, readonly string[]>> = {
   'elect-outside-in-sync': lostRecords,
   'high-watermark-ahead': lostRecords,
   'sent-counts-as-safe': lostRecords,
+  'unsynced-reported-as-safe': [earlyPromise],
   'no-truncation': ['Replicas Agree', ...lostRecords],
   'missing-files-go-unnoticed': ['Replicas Agree', ...lostRecords],
   'damaged-replica-stays': ['Replicas Agree', ...lostRecords],
   'older-copy-votes': ['Election Safety', 'Leader Completeness', 'Committed Entries Stay', ...lostRecords],
   'journal-not-read': ['Replicas Agree', ...lostRecords],
   'journal-reused-early': ['Replicas Agree', ...lostRecords],
-  'reserved-delay-not-synced': ['Replicas Agree', ...lostRecords],
+  'reserved-delay-not-synced': [earlyPromise, 'Replicas Agree', ...lostRecords],
   'marker-lost': brokenTransactions,
   'stable-offset-too-high': brokenTransactions,
   'aborted-ranges-forgotten': brokenTransactions,
@@ -109,6 +116,22 @@ it.each(Object.entries(plantedBugs).map(([name, bug]) => ({ name, ...bug })))(
     const [first] = failed;
     console.log(`${name}: run ${runs}, seed ${first?.seed}: ${first?.message}`);
     expect(brokenInvariants[name], `TEST_SEED=${testSeed}, seed ${first?.seed}`).toContain(first?.invariant);
+  },
+);
+
+it.each(['vote-not-written', 'unsynced-reported-as-safe'])(
+  'at least three of the seeds that CI runs find %s',
+  async (planted) => {
+    const { failed } = await runSwarm({
+      ...common,
+      from: 1,
+      seeds: seedsPerChange,
+      kinds: kindsOf(everyFocus),
+      planted,
+      stopAtFirst: false,
+      isEnough: (tally) => tally.failed.length >= 3,
+    });
+    expect(failed.map(({ invariant }) => invariant)).toEqual([earlyPromise, earlyPromise, earlyPromise]);
   },
 );
 

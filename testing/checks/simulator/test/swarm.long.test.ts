@@ -1,12 +1,24 @@
 import { it } from 'vitest';
-import { allowLongSwarms, expectPassingProduct, expectPassingSwarm } from './support/swarms.ts';
+import {
+  allowLongSwarms,
+  everyFocus,
+  expectPassingProduct,
+  expectPassingSwarm,
+  seedsPerChange,
+  zerosOf,
+} from './support/swarms.ts';
 
 /* A few seeds of every kind, for each change. The files `*-swarm.long.test.ts` run enough to check that no swarm is idle. */
-const seeds = Number(process.env['TEST_SIMULATED_SEEDS'] ?? 14);
+const seeds = Number(process.env['TEST_SIMULATED_SEEDS'] ?? seedsPerChange);
 allowLongSwarms();
 
 it(`Raft and brokers: every invariant holds in ${seeds} seeds`, async () => {
-  await expectPassingSwarm(['raft', 'everything', 'disks', 'journal', 'transactions', 'groups', 'delays'], seeds);
+  await expectPassingSwarm(
+    everyFocus,
+    seeds,
+    ({ figures: { lateVotes }, brokerFigures: { fetchReports, streamReports } }) =>
+      zerosOf({ lateVotes, fetchReports, streamReports }),
+  );
 });
 
 const productSeeds = Math.ceil(seeds / 4);

@@ -7,6 +7,7 @@ import { Broker, loadDelayService, loadQueueService, makeBrokerConfig, type Quor
 import { withErrorLines } from '../setup/error-lines.ts';
 import type { BrokerSubject } from '../subjects/broker-subject.ts';
 import { clusterId, hostOf, type Life, type LifeParts, peerPort } from './life.ts';
+import { tapPeerMessages } from './peer-messages.ts';
 
 /** Where clients connect. */
 export const kafkaPort = 9092;
@@ -77,13 +78,21 @@ export function beginBrokerLife(parts: LifeParts): Life {
   return life;
 }
 
-function watchQuorum({ watch, cluster: { observer } }: LifeParts, { node, store }: Quorum): void {
+function watchQuorum(
+  { watch, cluster: { observer, tracksSyncs } }: LifeParts,
+  { node, store, transport }: Quorum,
+): void {
   const inside = lookInside(node);
   if (inside === undefined) return;
   watch.begin(inside.raft, inside.log);
   observer.onStarted(watch);
   node.subscribe((event) => observer.onEvent(watch, event));
   store.subscribe((delta, state) => observer.onDelta(watch, delta, state));
+  if (tracksSyncs !== true || transport === undefined) return;
+  tapPeerMessages(transport, {
+    onRaft: (message) => observer.onBrokerSent?.(watch, message),
+    onReport: (report) => observer.onReplicaReport?.(watch, report),
+  });
 }
 
 function configOf({ member, cluster }: LifeParts) {

@@ -20,6 +20,8 @@ export interface ClusterParts {
   readonly observer: ClusterObserver;
   /** Default: the cluster has a network of its own. */
   readonly placement?: Placement;
+  /** Whether the observer sees what disks have synced, and what brokers send to each other. Default false. */
+  readonly tracksSyncs?: boolean;
 }
 
 /** All machines, and what runs on them. */

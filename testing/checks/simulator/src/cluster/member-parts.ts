@@ -34,6 +34,7 @@ export interface MemberParts {
   readonly trace: Trace;
   readonly observer: ClusterObserver;
   readonly placement?: Placement;
+  readonly tracksSyncs?: boolean;
 }
 
 /** The machine of a member, as its lives use it. */

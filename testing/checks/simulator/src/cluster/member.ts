@@ -1,6 +1,7 @@
 import { assert } from '@streambus/runtime';
 import type { DiskLoss } from '@streambus/runtime/testing';
 import { SimulatedDisk } from '../disk/simulated-disk.ts';
+import { SyncTracker } from '../disk/sync-tracker.ts';
 import type { Machine } from '../network/socket.ts';
 import { SimulatedProcess } from '../world/simulated-process.ts';
 import { beginBrokerLife } from './broker-life.ts';
@@ -23,6 +24,7 @@ export class Member implements MemberMachine {
   /** The member at which its broker asks to be let in; undefined where it is one of those that the cluster begins with. */
   joinsAt: number | undefined;
   readonly #parts: MemberParts;
+  readonly #syncs: SyncTracker | undefined;
   #lives = 0;
   #process: SimulatedProcess | undefined;
   #life: Life | undefined;
@@ -33,7 +35,8 @@ export class Member implements MemberMachine {
     this.#parts = parts;
     this.machine = network.machine(parts.placement?.hostOf(id) ?? hostOf(id));
     this.name = parts.placement?.nameOf(id) ?? `node ${id}`;
-    this.disk = new SimulatedDisk(world, random.fork(), configuration.disk);
+    this.#syncs = parts.tracksSyncs === true ? new SyncTracker() : undefined;
+    this.disk = new SimulatedDisk(world, random.fork(), configuration.disk, this.#syncs);
   }
 
   /** Whether it is one of the voters that the cluster begins with. */
@@ -99,7 +102,7 @@ export class Member implements MemberMachine {
   }
 
   #begin(process: SimulatedProcess): void {
-    const watch = new NodeWatch(this.id, this.#lives, this.blemishes);
+    const watch = new NodeWatch(this.id, this.#lives, this.blemishes, this.#syncs?.synced);
     const begin = this.#parts.configuration.subject === 'brokers' ? beginBrokerLife : beginNodeLife;
     this.#life = begin({ member: this, process, watch, cluster: this.#parts });
   }

@@ -9,8 +9,9 @@ import {
   type StateMachine,
 } from '@streambus/raft-node';
 import { lookInside } from '@streambus/raft-node/testing';
-import { type Logger, toError } from '@streambus/runtime';
+import { type Logger, silentLogger, toError } from '@streambus/runtime';
 import { createTransport, type Transport } from '@streambus/transport';
+import { withErrorLines } from '../setup/error-lines.ts';
 import { beginSubject, createSubject } from '../subjects/subject.ts';
 import { clusterId, hostOf, type Life, type LifeParts, peerPort } from './life.ts';
 
@@ -122,7 +123,8 @@ function createNode(
       random: process.random,
       stateMachine,
       network: { transport, channels },
-      ...(logger && { logger }),
+      // Without a logger of its own, the node would report each injected disk fault as a process warning.
+      logger: logger ?? withErrorLines(silentLogger, () => {}),
     },
   );
 }

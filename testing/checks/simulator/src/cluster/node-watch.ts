@@ -1,4 +1,5 @@
 import type { Entry, HardState, Raft, Role, Storage } from '@streambus/raft';
+import type { SyncedData } from '../disk/synced-data.ts';
 
 /** What has changed of a node since the last look. */
 export interface NodeChange {
@@ -30,6 +31,8 @@ export class NodeWatch {
   /** Counts this node's lives, from 1. */
   readonly life: number;
   readonly blemishes: Blemishes;
+  /** What its disk has synced, in all its lives; undefined if that is not tracked. */
+  readonly synced: SyncedData | undefined;
   role: Role = 'follower';
   term = 0;
   commit = 0;
@@ -41,10 +44,11 @@ export class NodeWatch {
   readonly #entries: Entry[] = [];
   #firstIndex = 1;
 
-  constructor(id: number, life: number, blemishes: Blemishes) {
+  constructor(id: number, life: number, blemishes: Blemishes, synced?: SyncedData) {
     this.id = id;
     this.life = life;
     this.blemishes = blemishes;
+    this.synced = synced;
   }
 
   /** It runs from now on. */

@@ -8,6 +8,7 @@ import {
 } from '@streambus/runtime/testing';
 import type { SimulatedProcess } from '../world/simulated-process.ts';
 import type { World } from '../world/world.ts';
+import type { FileChanges, SyncTracker } from './sync-tracker.ts';
 
 /** How long a disk takes, and how large it is. */
 export interface DiskTraits {
@@ -41,6 +42,7 @@ export class SimulatedDisk {
   readonly #world: World;
   readonly #random: SeededRandom;
   readonly #traits: DiskTraits;
+  readonly #tracker: SyncTracker | undefined;
   /** Operations that have not taken effect yet. */
   #pending = new Set<() => void>();
   #stalled = false;
@@ -53,7 +55,8 @@ export class SimulatedDisk {
 
   #strike: Strike | undefined;
 
-  constructor(world: World, random: SeededRandom, traits: DiskTraits) {
+  constructor(world: World, random: SeededRandom, traits: DiskTraits, tracker?: SyncTracker) {
+    this.#tracker = tracker;
     this.#world = world;
     this.#random = random;
     this.#traits = traits;
@@ -80,7 +83,10 @@ export class SimulatedDisk {
     return {
       ...(totalBytes !== undefined && { totalBytes: () => calls.other(Promise.resolve(totalBytes)) }),
       activity: calls.activity,
-      open: async (path, mode) => fileOf(calls, await calls.read('open', path, memory.open(path, mode))),
+      open: async (path, mode) => {
+        const file = await calls.read('open', path, memory.open(path, mode));
+        return fileOf(calls, file, this.#tracker?.track(file, mode) ?? file);
+      },
       list: (path) => calls.read('list', path, memory.list(path)),
       stat: (path) => calls.read('stat', path, memory.stat(path)),
       makeDirectory: (path) => calls.write('makeDirectory', path, memory.makeDirectory(path)),
@@ -145,6 +151,7 @@ export class SimulatedDisk {
     if (loss === 'none') for (const effect of pending) if (this.#random.below(2) === 0) effect();
     this.#world.after(0, () => {
       this.memory.crash(loss);
+      if (loss !== 'none') this.#tracker?.onPowerLoss();
       return false;
     });
   }
@@ -244,14 +251,14 @@ class ProcessCalls {
   }
 }
 
-function fileOf(calls: ProcessCalls, file: DiskFile): DiskFile {
+function fileOf(calls: ProcessCalls, file: DiskFile, tracked: FileChanges): DiskFile {
   const { path } = file;
   return {
     path,
     read: (target, position) => calls.read('read', path, file.read(target, position)),
-    write: (chunks, position, mayBlock) => calls.write('write', path, file.write(chunks, position, mayBlock)),
-    sync: () => calls.write('sync', path, file.sync()),
-    truncate: (sizeBytes) => calls.write('truncate', path, file.truncate(sizeBytes)),
+    write: (chunks, position, mayBlock) => calls.write('write', path, tracked.write(chunks, position, mayBlock)),
+    sync: () => calls.write('sync', path, tracked.sync()),
+    truncate: (sizeBytes) => calls.write('truncate', path, tracked.truncate(sizeBytes)),
     size: () => calls.read('size', path, file.size()),
     close: () => file.close(),
   };

@@ -8,6 +8,7 @@ import { committedEntriesStay } from './committed-entries-stay.ts';
 import { committedOffsets } from './committed-offsets.ts';
 import { correctResults } from './correct-results.ts';
 import { delayedRecords } from './delayed-records.ts';
+import { durableBeforePromised } from './durable-before-promised.ts';
 import { electionSafety } from './election-safety.ts';
 import { fencedProducers } from './fenced-producers.ts';
 import { groupWork } from './group-work.ts';
@@ -49,6 +50,7 @@ export const invariants: readonly CreateInvariant[] = [
   committedEntriesStay,
   stateMachineSafety,
   appliedOnce,
+  durableBeforePromised,
   keptPromises,
   correctResults,
   readBarrier,

@@ -5,6 +5,7 @@ import type { LogFields } from '@streambus/runtime';
 import type { AnyChannel, TransportMetrics } from '@streambus/transport';
 import type { ClientOperation } from '../clients/client-operation.ts';
 import type { NodeChange, NodeWatch } from '../cluster/node-watch.ts';
+import type { ReplicaReport } from '../cluster/peer-messages.ts';
 import type { KafkaObserver } from '../kafka/kafka-observer.ts';
 import type { AppliedCommand } from '../machines/machine.ts';
 import type { SeenRecord } from '../records/seen-records.ts';
@@ -63,6 +64,10 @@ export interface Invariant extends Partial<KafkaObserver> {
   onChange?(node: NodeWatch, change: NodeChange): void;
   /** A node hands a message to its transport. */
   onSent?(node: NodeWatch, message: Message): void;
+  /** The same for a whole broker, but only from `onStarted` on: by then it may have voted, and replaced entries. */
+  onBrokerSent?(node: NodeWatch, message: Message): void;
+  /** A broker tells a partition's leader how much of it is safe here. */
+  onReplicaReport?(node: NodeWatch, report: ReplicaReport): void;
   /** A node's state machine has applied a command. */
   onApplied?(node: NodeWatch, applied: AppliedCommand): void;
   /** A node's state machine was replaced by a snapshot. */

@@ -33,6 +33,12 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
     }
     if (installation !== undefined || entries.length > 0 || votes) {`,
   },
+  'vote-not-written': {
+    what: 'a vote in an unchanged term is not written',
+    file: 'packages/raft-node/src/storage/durable-storage.ts',
+    right: ' || hardState.vote !== vote',
+    wrong: '',
+  },
   'commit-by-counting': {
     what: 'an entry of an older term is committed because a majority has it',
     file: 'packages/raft/src/rules/commitment.ts',
@@ -99,6 +105,13 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
     file: 'packages/replication/src/follower-server/record-stream.ts',
     right: 'reportsProgress: !isAgreed,',
     wrong: 'reportsProgress: true,',
+    subject: 'brokers',
+  },
+  'unsynced-reported-as-safe': {
+    what: 'a streaming follower reports records as safe that it has not synced',
+    file: 'packages/replication/src/partition/replica-role.ts',
+    right: 'return { safeEndOffset: this.#safeEndOffset,',
+    wrong: 'return { safeEndOffset: this.#log.endOffset,',
     subject: 'brokers',
   },
   'no-truncation': {

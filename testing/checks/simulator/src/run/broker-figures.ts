@@ -20,6 +20,9 @@ export interface BrokerFigures {
   recordsDelivered: number;
   /** Times that a partition got another leader. */
   partitionLeaders: number;
+  /** Offsets that followers have reported to their leaders, in Fetch requests and in record streams. */
+  fetchReports: number;
+  streamReports: number;
   isrShrinks: number;
   isrGrowths: number;
   /** Replicas of which, in the end, compaction had removed something. */
@@ -46,6 +49,8 @@ export function emptyBrokerFigures(): BrokerFigures {
     settledGroups: 0,
     recordsDelivered: 0,
     partitionLeaders: 0,
+    fetchReports: 0,
+    streamReports: 0,
     isrShrinks: 0,
     isrGrowths: 0,
     compactedReplicas: 0,

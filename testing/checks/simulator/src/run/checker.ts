@@ -8,6 +8,7 @@ import type { ClientOperation } from '../clients/client-operation.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { NodeChange, NodeWatch } from '../cluster/node-watch.ts';
 import type { ClusterObserver } from '../cluster/observer.ts';
+import type { ReplicaReport } from '../cluster/peer-messages.ts';
 import type { WholeReplicas } from '../cluster/whole-replicas.ts';
 import { invariants } from '../invariants/index.ts';
 import { type Invariant, type NodeGauges, Violation } from '../invariants/invariant.ts';
@@ -88,6 +89,16 @@ export class Checker implements ClusterObserver, ClientObserver {
   onSent(node: NodeWatch, message: Message): void {
     if (this.#trace.messages) this.#trace.line(`node ${node.id}`, () => describeMessage(message));
     for (const invariant of this.#invariants) invariant.onSent?.(node, message);
+  }
+
+  onBrokerSent(node: NodeWatch, message: Message): void {
+    if (this.#trace.messages) this.#trace.line(`node ${node.id}`, () => describeMessage(message));
+    for (const invariant of this.#invariants) invariant.onBrokerSent?.(node, message);
+  }
+
+  onReplicaReport(node: NodeWatch, report: ReplicaReport): void {
+    this.brokers.figures[report.via === 'fetch' ? 'fetchReports' : 'streamReports']++;
+    for (const invariant of this.#invariants) invariant.onReplicaReport?.(node, report);
   }
 
   onApplied(node: NodeWatch, applied: AppliedCommand): void {

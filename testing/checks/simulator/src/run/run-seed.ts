@@ -11,6 +11,7 @@ import { createTrace, noTrace } from '../setup/trace.ts';
 import { World } from '../world/world.ts';
 import type { BrokerFigures } from './broker-figures.ts';
 import { Checker } from './checker.ts';
+import { provokeLateVote } from './late-vote.ts';
 import { createLoad } from './load.ts';
 
 /** What became of a run. */
@@ -55,7 +56,14 @@ export async function runSeed(
   trace.line('run', () => JSON.stringify(configuration, (_key, value) => (value instanceof Set ? [...value] : value)));
   const random = createSeededRandom(seed);
   const checker = new Checker(world, trace, new WholeReplicas(() => cluster));
-  const cluster = new Cluster({ configuration, world, random: random.fork(), trace, observer: checker });
+  const cluster = new Cluster({
+    configuration,
+    world,
+    random: random.fork(),
+    trace,
+    observer: checker,
+    tracksSyncs: true,
+  });
   const nemesisRandom = random.fork();
   const load = createLoad({ world, cluster, configuration, random: random.fork(), checker, trace });
   const nemesis = new Nemesis({
@@ -92,6 +100,7 @@ export async function runSeed(
     load.stop();
     convergedAfterMs = await load.converge();
     checker.atEnd(load.members());
+    if (await provokeLateVote(world, cluster, trace)) checker.figures.lateVotes++;
   } catch (thrown) {
     const invariant = thrown instanceof Violation ? thrown.invariant : 'No Uncaught Error';
     const message = thrown instanceof Error ? (thrown.stack ?? thrown.message) : String(thrown);

@@ -2,6 +2,8 @@
 export interface Figures {
   /** Terms that had a leader. */
   elections: number;
+  /** Provoked votes in a term that the voter had already stored. */
+  lateVotes: number;
   /** Lives of nodes that took part. */
   lives: number;
   /** The highest index that was committed. */
@@ -28,6 +30,7 @@ export interface Figures {
 export function emptyFigures(): Figures {
   return {
     elections: 0,
+    lateVotes: 0,
     lives: 0,
     committed: 0,
     completed: 0,

@@ -19,7 +19,7 @@ export function describeTally(tally: Tally, tookMs: number): string {
     ...(subjects.registers + subjects.metadata > 0 ? describeOperations(figures) : []),
     ...(subjects.brokers > 0 ? describeBrokers(tally.brokerFigures) : []),
     `terms with a leader ${figures.elections}, lives of nodes ${figures.lives}, of which ended by their disk ${figures.failures}`,
-    `entries committed ${figures.committed}, transfers of leadership done ${figures.transfersDone}`,
+    `entries committed ${figures.committed}, transfers of leadership done ${figures.transfersDone}, late votes ${figures.lateVotes}`,
     `snapshots taken ${figures.snapshotsTaken}, restored ${figures.snapshotsRestored}, received from a leader ${figures.snapshotsReceived}`,
     `converged after at most ${Math.round(tally.slowestConvergenceMs)} virtual ms`,
     ...tally.failed.map(describeFailure),
@@ -56,6 +56,7 @@ function describeBrokers(figures: BrokerFigures): readonly string[] {
     `records: ${recordsSent} sent, ${acknowledgedByAll} acknowledged by all in sync, ${acknowledgedByLeader} by the leader`,
     `records read ${recordsRead}, of them from followers ${recordsReadFromFollowers}; offsets committed ${offsetsCommitted}, shares of a group given ${groupAssignments}, groups settled ${settledGroups}; records delivered by share groups ${recordsDelivered}`,
     `brokers ready ${readyBrokers}, changes of a partition's leader ${partitionLeaders}, left the in-sync replicas ${isrShrinks}, entered ${isrGrowths}; replicas compacted ${compactedReplicas}`,
+    `offsets reported by followers: ${figures.fetchReports} in fetches, ${figures.streamReports} in streams`,
     `brokers given a new data directory ${brokersAdded}, partitions given a leader that may lack records ${uncleanElections}`,
     ...(transactionsCommitted + transactionsAborted > 0
       ? [`transactions committed ${transactionsCommitted}, aborted ${transactionsAborted}`]

@@ -34,15 +34,22 @@ function optionsOf<T extends { readonly runs: number }>(seeds: number, missing: 
   };
 }
 
+/** The kinds that CI runs for every change, and its number of seeds. */
+export const everyFocus = ['raft', 'everything', 'disks', 'journal', 'transactions', 'groups', 'delays'] as const;
+export const seedsPerChange = 14;
+
 /** @param focuses - of whole brokers, which take turns; `raft` runs registers and metadata instead */
+export function kindsOf(focuses: readonly (Focus | 'raft')[]): readonly RunKind[] {
+  return focuses.map((focus) => (focus === 'raft' ? {} : { subject: 'brokers', focus }));
+}
+
 export async function expectPassingSwarm(
   focuses: readonly (Focus | 'raft')[],
   seeds: number,
   missing: Missing<Tally> = () => [],
 ): Promise<Tally> {
   const beganMs = performance.now();
-  const kinds = focuses.map((focus): RunKind => (focus === 'raft' ? {} : { subject: 'brokers', focus }));
-  const tally = await runSwarm({ ...optionsOf(seeds, missing), kinds });
+  const tally = await runSwarm({ ...optionsOf(seeds, missing), kinds: kindsOf(focuses) });
   console.log(describeTally(tally, performance.now() - beganMs));
   expect(tally.failed.map(describeFailure)).toEqual([]);
   expect(tally.runs).toBeGreaterThanOrEqual(seeds);
