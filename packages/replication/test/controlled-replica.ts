@@ -202,7 +202,7 @@ export function offsetsIn(answer: PartitionFetchAnswer): number[] | string {
 }
 
 /** @returns a function that returns `pending`, `resolved` or the code of the error */
-export function track(promise: Promise<unknown>): () => string {
+export function track(promise: PromiseLike<unknown>): () => string {
   let state = 'pending';
   promise.then(
     () => {

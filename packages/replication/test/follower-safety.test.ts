@@ -360,3 +360,14 @@ it('records that a killed process left unsynced are durable before they are repo
   expect(replica.follow(5).partition.nextFetch()?.fetchOffset).toBe(5);
   expect(ends(await replica.crashAndOpen())).toEqual([0, 2, 5]);
 });
+
+it.each([
+  [8, 'restarted'],
+  [0, 'restarted'],
+  [9, 'failed'],
+  [-1, 'failed'],
+])('an empty log at offset 9 that is out of range for a leader starting at %i is %s', async (logStartOffset, kind) => {
+  const replica = (await openReplica()).follow(5);
+  await replica.take(outOfRange(9));
+  expect(await replica.take(outOfRange(logStartOffset))).toMatchObject({ kind });
+});

@@ -14,3 +14,15 @@ it('the state of a partition is saved after several kills, each with little to r
     await replica.crashAndOpen('none');
   }
 });
+
+it('the state of a partition is saved while much is appended, so that little is read again after a kill', async () => {
+  const replica = await openReplica({ log: { segmentBytes: 2 ** 30 }, maxMessageBytes: 2 ** 23 });
+  const { partition, disk, clock } = replica.lead({ isr: [1] });
+  const records = [{ value: new Uint8Array(4 * 1024 * 1024) }];
+  for (let sent = 1; sent <= 20; sent++) {
+    partition.append(encodeRecordBatch(records));
+    await clock.until(partition.whenAcknowledged(sent));
+  }
+  expect((await disk.stat(`${directory}/partition-state.json`))?.kind).toBe('file');
+  await clock.until(partition.close());
+});

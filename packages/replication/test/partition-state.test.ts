@@ -100,22 +100,6 @@ describe('what a partition knows beside its records', () => {
     await clock.until(partition.close());
   });
 
-  it('is saved while much comes, so that little is read again after a kill', async () => {
-    const { disk, clock, open } = createBench();
-    const settings = testSettings({ log: { segmentBytes: 2 ** 22 }, maxMessageBytes: 2 ** 23 });
-    const life = mortalDisk(disk);
-    const partition = await open(settings, life);
-    const records = [{ value: new Uint8Array(4 * 1024 * 1024) }];
-    for (let sent = 0; sent < 16; sent++) {
-      const result = partition.append(encodeRecordBatch(records));
-      if (result.kind !== 'appended') throw new Error(result.kind);
-      await clock.until(partition.whenAcknowledged(result.endOffset));
-    }
-    await clock.settle();
-    expect((await disk.stat(stateFile))?.kind).toBe('file');
-    await clock.until(partition.close());
-  });
-
   it('remembers that records were deleted when the first try could not be saved', async () => {
     const { disk, clock, open, send } = createBench();
     const first = await open();

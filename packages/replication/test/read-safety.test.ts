@@ -1,4 +1,4 @@
-import { batchLastOffset, batchPartitionLeaderEpoch, encodeEmptyBatch } from '@streambus/kafka';
+import { batchLastOffset, batchPartitionLeaderEpoch, createCompression, encodeEmptyBatch } from '@streambus/kafka';
 import { describe, expect, it } from 'vitest';
 import { batches, batchOf, type ControlledReplica, directory, offsetsIn, openReplica } from './controlled-replica.ts';
 import { marker, write } from './transactional.ts';
@@ -173,4 +173,16 @@ it('compacted ranges are skipped for consumers, and begin at the fetch offset fo
   const last = await replica.fetch({ fetchOffset: 9 });
   const bytes = last.kind === 'records' && last.isGap ? Buffer.concat(last.chunks) : expect.fail();
   expect([offsetsIn(last), batchLastOffset(bytes), batchPartitionLeaderEpoch(bytes)]).toEqual([[9], 11, 1]);
+});
+
+it('a search by timestamp reads compressed batches', async () => {
+  const codec = await createCompression().load('lz4');
+  const { partition } = await leaderWith(2, batchOf(2, { codec, partitionLeaderEpoch: 1 }));
+  expect(await partition.offsetForTimestamp(0)).toEqual({ offset: 0, timestampMs: 1000, leaderEpoch: 1 });
+});
+
+it('a follower tells a reader beyond its end to wait only if their last epochs are equal', async () => {
+  const replica = (await leaderWith(2, batches(0, 1, 2))).follow(6);
+  const answers = [1, 2].map((lastFetchedEpoch) => replica.fetch({ lastFetchedEpoch, fetchOffset: 3 }));
+  expect((await Promise.all(answers)).map(offsetsIn)).toEqual(['diverging', 'OFFSET_NOT_AVAILABLE']);
 });

@@ -358,3 +358,11 @@ it('a leader that the metadata has replaced removes no records', async () => {
   }
   expect(partition.logStartOffset).toBe(0);
 });
+
+it('a fetch is late only while the remote storage has not responded', async () => {
+  const remote = new FakeRemote();
+  await using partition = await openOffloaded(remote);
+  expect(await fetch(partition, 0)).toMatchObject({ isLate: false });
+  Object.assign(remote, { read: async () => undefined });
+  expect(await fetch(partition, 0)).toMatchObject({ isLate: true, chunks: [], sizeBytes: 0 });
+});

@@ -123,7 +123,7 @@ async function setUp({ streams = false, msPerLook = 0 } = {}) {
           ...topics.flatMap(({ partitions }) =>
             partitions.map(({ partition, fetchOffset }) => `${partition}@${fetchOffset}`),
           ),
-          ...forgottenTopicsData.flatMap(({ partitions }) => partitions.map((partition) => `-${partition}`)),
+          ...forgottenTopicsData.flatMap(({ partitions = [] }) => partitions.map((partition) => `-${partition}`)),
         ].join(' '),
       )
       .join(', ');
@@ -212,6 +212,16 @@ describe("a follower's fetch session", () => {
       failures > 0 ? ['', '0/0 0@10'] : ['0/0 0@10', ''],
     );
     expect([await respond([], refusal), first.taken]).toEqual(['', []]);
+  });
+
+  it('adds a partition again whose removal may have arrived', async () => {
+    const { fetcher, first, respond, asked } = await setUp();
+    first.isReady = false;
+    const disk = first.holdDisk();
+    expect(await respond()).toBe('7/1 -0');
+    first.isReady = true;
+    disk.resolve();
+    expect([await asked(5), fetcher.counters.interruptedRequests]).toEqual(['7/1 0@10', 1]);
   });
 
   it('sends full requests once the leader has no session', async () => {
@@ -448,6 +458,15 @@ describe('the follower of a stream', () => {
     ]);
   });
 
+  it('looks for changes again after the stream has been empty', async () => {
+    const { link, clock, send, respond, reported } = await streaming();
+    await send(0, { ended: [1, 2] });
+    expect([await reported(500), clock.pendingTimers]).toEqual([[], 0]);
+    await respond();
+    link.brokerEpoch = 13;
+    expect(await reported(500)).toMatchObject([{ brokerEpoch: 12 }, { brokerEpoch: 13 }]);
+  });
+
   it('does not carry an unsent start or stop into the next stream', async () => {
     const { fetcher, clock, first, second, link, send, respond, reported } = await streaming();
     await send(0, { ended: [1] });
@@ -460,10 +479,10 @@ describe('the follower of a stream', () => {
   });
 
   it('does not start a partition that is removed before the message is sent', async () => {
-    const { fetcher, clock, first, respond, reported } = await setUp({ streams: true });
-    clock.nextTurn(() => fetcher.remove(first));
+    const { fetcher, clock, second, respond, reported } = await setUp({ streams: true });
+    clock.nextTurn(() => fetcher.remove(second));
     await respond([{}, {}]);
-    expect(await reported()).toMatchObject([{ started: [{ partition: 1 }], stopped: [] }]);
+    expect(await reported()).toMatchObject([{ started: [{ partition: 0 }], stopped: [] }]);
   });
 
   it.each(['throttled', 'removed', 'truncated', 'only fetchable'])(

@@ -1,11 +1,15 @@
-import { encodeEmptyBatch, encodeTransactionMarker, stampBatch } from '@streambus/kafka';
+import { createCompression, encodeEmptyBatch, encodeTransactionMarker, stampBatch } from '@streambus/kafka';
 import { type Log, openLog } from '@streambus/log';
 import { DiskError, defer, replaceFile } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, createRecordingLogger } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
-import { batchOf, directory, track } from '../../test/controlled-replica.ts';
+import { batches, batchOf, directory, track } from '../../test/controlled-replica.ts';
+import { testSettings } from '../../test/settings.ts';
 import { marker } from '../../test/transactional.ts';
 import { readBatch } from '../follower/received-batches.ts';
+import { soleReplica } from '../leader/registration.ts';
+import { Replica } from '../partition/replica.ts';
+import { encodeEndOfMirror } from '../records/end-of-mirror.ts';
 import { recordBatchFormat } from '../records/record-batch-format.ts';
 import { PartitionState } from './partition-state.ts';
 
@@ -320,4 +324,71 @@ it('a truncation keeps the leader epochs in memory, which the disk cannot have c
   await bench.clock.settle();
   bench.state.dropImpossibleEpochs(0);
   expect((await bench.truncate(1)).state.epochs.starts).toEqual([{ epoch: 0, startOffset: 0 }]);
+});
+
+describe('a replica whose snapshot is due', () => {
+  async function due() {
+    const bench = (await open()).append(batchOf(1), 1, dueBytes);
+    const { disk, clock, logger, log, state: partitionState } = bench;
+    await clock.settle();
+    const options = { topic: 'orders', partition: 0, brokerId: 1, directory, settings: testSettings() };
+    const replica = new Replica(
+      options,
+      { disk, clock, logger, compression: createCompression() },
+      { log, partitionState, logger },
+    );
+    return { bench, replica };
+  }
+
+  it.each(['leader', 'follower'])('saves it with its next batch as a %s', async (role) => {
+    const { bench, replica } = await due();
+    if (role === 'leader') {
+      replica.becomeLeader(soleReplica(1, 1));
+      replica.append(batchOf(1));
+    } else {
+      replica.becomeFollower({ leaderEpoch: 1, leader: 2 });
+      replica.takeStreamed(1, { records: batches(1, 1), highWatermark: 0, logStartOffset: 0 });
+    }
+    await bench.clock.settle();
+    expect((await bench.crash()).replayedFrom).toBeUndefined();
+  });
+
+  it.each(['close', 'destroy'] as const)('saves it during maintenance, which delays %s', async (method) => {
+    const { bench, replica } = await due();
+    const disk = defer<void>();
+    bench.before = (operation) => (/^rename .*partition-state/.test(operation) ? disk.promise : undefined);
+    const maintained = track(replica.maintain());
+    await bench.clock.settle();
+    const ended = track(replica[method]());
+    await bench.clock.settle();
+    expect([maintained(), ended()]).toEqual(['pending', 'pending']);
+    disk.resolve();
+    await bench.clock.settle();
+    expect([maintained(), ended()]).toEqual(['resolved', 'resolved']);
+  });
+});
+
+it('an invalid state is not saved, and a log that restarts has no epochs', async () => {
+  const bench = (await open()).append(batchOf(1), 1);
+  bench.state.invalidate();
+  expect(await (await bench.save()).disk.stat(stateFile)).toBeUndefined();
+  await bench.clock.until(bench.log.reset(9));
+  expect((await bench.restore()).state.epochs.starts).toEqual([]);
+});
+
+it('the end of a mirror forgets the producers at once, and in a replay', async () => {
+  const bench = (await open()).append(batches(0, 1), 1).append(encodeEndOfMirror(0), 1);
+  await bench.clock.settle();
+  expect([bench.state.producers.size, (await bench.crash()).state.producers.size]).toEqual([0, 0]);
+});
+
+it('a producer counts as only marked in the epoch that a marker has begun', async () => {
+  const { producers } = (await open()).appendEpoch(0).state;
+  const cases = [
+    [1, 3],
+    [1, 2],
+    [0, 2],
+    [9, 3],
+  ] as const;
+  expect(cases.map(([id, epoch]) => producers.isOnlyMarked(id, epoch))).toEqual([true, false, false, false]);
 });

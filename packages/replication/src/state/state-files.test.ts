@@ -1,5 +1,5 @@
-import { silentLogger } from '@streambus/runtime';
-import { createMemoryDisk, type MemoryDisk } from '@streambus/runtime/testing';
+import { type Disk, delay, silentLogger } from '@streambus/runtime';
+import { createManualClock, createMemoryDisk, type MemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { AbortedTransactions } from './aborted-transactions.ts';
 import { StateFiles } from './state-files.ts';
@@ -88,4 +88,37 @@ it('does not use a snapshot whose aborted transactions are missing', async () =>
   await disk.remove(file);
   expect(await files.load({ note: undefined, startOffset: 0, endOffset: 100 })).toBeUndefined();
   expect(await files.load({ note: undefined, startOffset: 100, endOffset: 100 })).toMatchObject({ aborted: [] });
+});
+
+it('does not use a closing mark whose aborted transactions are missing or damaged', async () => {
+  const files = new StateFiles(createMemoryDisk({ directories: [directory] }), directory, silentLogger);
+  for (const aborted of [{ lastAbortedOffset: 9 }, { abortedBlocks: ['AAAA'] }]) {
+    const note = JSON.stringify({ ...snapshot(10), fileEndOffset: -1, bytesSinceFile: 0, ...aborted });
+    expect(await files.load({ note, startOffset: 9, endOffset: 10 })).toBeUndefined();
+  }
+});
+
+it('has closed the file of aborted transactions before it writes the snapshot, and before a load returns', async () => {
+  const clock = createManualClock();
+  const disk: Disk = createMemoryDisk({ directories: [directory] });
+  const open = disk.open.bind(disk);
+  let isOpen = false;
+  disk.open = async (path, mode) => {
+    expect(isOpen).toBe(false);
+    if (path !== file) return open(path, mode);
+    isOpen = true;
+    const opened = await open(path, mode);
+    const close = opened.close.bind(opened);
+    opened.close = async () => {
+      await delay(clock, 1).then(close);
+      isOpen = false;
+    };
+    return opened;
+  };
+  const files = new StateFiles(disk, directory, silentLogger);
+  const aborted = new AbortedTransactions();
+  abortUpTo(aborted, 10);
+  await clock.until(files.save(snapshot(10), aborted.blocks(), false));
+  await clock.until(files.load({ note: undefined, startOffset: 0, endOffset: 10 }));
+  expect(isOpen).toBe(false);
 });
