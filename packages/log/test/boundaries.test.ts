@@ -255,3 +255,20 @@ it('a journal file grows with zeros only behind its last group, up to its limit'
     128 + 100,
   ]);
 });
+
+it('keeps a segment open until its sync, because another descriptor may not report a lost write', async () => {
+  const { open, disk, clock } = createBench();
+  const resources = createLogResources({ disk }, { maxOpenFiles: 0 });
+  const { log } = await open({ sync: { kind: 'interval', intervalMs: 100 } }, { resources });
+  for (let round = 0; round < 2; round++) {
+    await clock.until(log.whenWritten(appendFrames(log, 1)));
+    expect(resources.openFiles).toBe(1);
+    await log.flush();
+    expect(resources.openFiles).toBe(0);
+  }
+});
+
+it('refuses what a format encodes without chunks', async () => {
+  const { log } = await createBench().open({ format: { ...checksummedFrames, encode: () => ({}) as never } });
+  expect(() => log.append({ payload: [] })).toThrow('format.encode');
+});

@@ -16,3 +16,4 @@ await import('./delayed-writes.test.ts');
 await import('./read.test.ts');
 await import('./sharing.test.ts');
 await import('../src/state/log-tail.test.ts');
+await import('./readme.test.ts');

@@ -48,7 +48,7 @@ it.each([
   'durable frames survive if the policy changes from %s to %s during any step of a write',
   async (from, to) => {
     const policy = (kind: 'acked' | 'os'): SyncPolicy => ({ kind });
-    for (const framesBefore of isExhaustive ? [0, 1, 4] : [1, 4]) {
+    for (const framesBefore of isExhaustive ? [0, 1, 4] : [4]) {
       for (let step = 0; ; step++) {
         const bench = Object.assign(new Bench(), { maxOpenFiles: 1 });
         const log = await (await bench.start()).open('a', { segmentBytes: 210, sync: policy(from) });

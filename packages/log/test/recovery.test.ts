@@ -18,7 +18,7 @@ async function killedLog(): Promise<TestBench & { content: Uint8Array }> {
 
 const frameBytes = 52;
 
-/** Every position in the second frame, and in the first and the last those around the ends of the header and the frame. */
+/** Ordinary runs take every position of the second frame, and the boundaries of the first and the last one. */
 function positionsBelow(end: number): number[] {
   const isChosen = (position: number): boolean => {
     const index = Math.floor(position / frameBytes);

@@ -251,6 +251,15 @@ scenario('a write is repeated only if the disk was full and the owner has made r
   }
 });
 
+scenario('a segment that a full disk has refused is created when the owner has made room', async (machine) => {
+  machine.disk.put('/reserve', Uint8Array.of(1));
+  machine.share({ makeRoom: () => machine.disk.remove('/reserve').then(() => true) });
+  const a = await machine.log(3);
+  machine.record();
+  machine.failNext('create a/3.log', 'DISK_FULL');
+  await a.append();
+});
+
 scenario('nothing is acknowledged or changed after a failed sync', async (machine) => {
   const a = await machine.log(2, os);
   machine.record();

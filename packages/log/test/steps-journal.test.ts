@@ -75,6 +75,37 @@ scenario('the entries of a failed log that is destroyed do not keep the journal'
   await machine.closeJournal();
 });
 
+scenario('the journal closes after the first write of a log', async (machine) => {
+  await machine.openJournal();
+  const a = await machine.log();
+  const release = machine.hold('write journal', 1);
+  await a.append();
+  machine.record();
+  await machine.closeJournal();
+  await release();
+});
+
+scenario('the parent of the journal is created durably before its lock', async (machine) => {
+  machine.record();
+  await machine.openJournal({ directory: '/new/journal', lock: true });
+});
+
+scenario(
+  'a sync does not bring a segment back into the checkpoint that retention has removed meanwhile',
+  async (machine) => {
+    await machine.openJournal();
+    const a = await machine.log(1, { segmentBytes: 156 });
+    const release = machine.hold('sync a/0.log');
+    await writeGroups(machine, await machine.log(), 15);
+    await a.append(2);
+    await a.configure({ sync: { kind: 'os' } });
+    await a.append();
+    machine.record();
+    await a.retain({ retentionBytes: 0 });
+    await release();
+  },
+);
+
 scenario(
   'a write above the limit bypasses the journal, and does not make earlier entries obsolete',
   async (machine) => {

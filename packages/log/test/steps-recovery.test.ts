@@ -8,6 +8,12 @@ import type { TrackedLog } from './support/tracked-log.ts';
 const scenario = scenariosOf('recovery');
 const os = { sync: { kind: 'os' } } as const;
 
+/** Restores the last byte of a frame's offset. */
+const format = {
+  ...checksummedFrames,
+  mend: (bytes: Uint8Array, offset: number) => bytes.fill(offset, 23, 24).length > 0,
+};
+
 /** Changes or removes a file of a log. */
 function damage({ disk }: Machine, log: TrackedLog, name: string, change?: (bytes: Uint8Array) => Uint8Array): void {
   log.isChecked = false;
@@ -183,6 +189,15 @@ for (const call of ['sync a/0.log', 'create a/log-checkpoint']) {
   });
 }
 
+scenario('a segment that another one followed stays sealed after a restart and a truncation', async (machine) => {
+  const a = await machine.log(4);
+  await a.close();
+  await a.open({ segmentBytes: 1000 });
+  await a.truncateSuffix(3);
+  machine.record();
+  await a.append();
+});
+
 scenario('a torn tail is truncated durably', async (machine) => {
   const a = await machine.log(3);
   machine.kill();
@@ -333,10 +348,6 @@ scenario('a checkpoint does not sync the size that a killed process has left', a
 });
 
 scenario('a header that was repaired is synced before recovery or a read continues', async (machine) => {
-  const format = {
-    ...checksummedFrames,
-    mend: (bytes: Uint8Array, offset: number) => bytes.fill(offset, 23, 24).length > 0,
-  };
   const a = await machine.log(2, { format });
   await a.close();
   damage(machine, a, '0.log', (bytes) => bytes.fill(9, 75, 76));
@@ -346,6 +357,17 @@ scenario('a header that was repaired is synced before recovery or a read continu
   damage(machine, a, '0.log', (bytes) => bytes.fill(9, 75, 76));
   await a.open({ verify: 'tail' });
   await a.call('read(1)', async () => (await a.log.read({ fromOffset: 1, maxBytes: 100 })).nextOffset);
+});
+
+scenario('the index is built again after a repair before the recovery point', async (machine) => {
+  const a = await machine.log(2, { format });
+  await a.close();
+  await a.open();
+  await a.append();
+  machine.kill();
+  damage(machine, a, '0.log', (bytes) => bytes.fill(9, 75, 76));
+  machine.record();
+  await a.open();
 });
 
 scenario('files that were saved after earlier damage are not overwritten', async (machine) => {

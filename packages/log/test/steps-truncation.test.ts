@@ -236,6 +236,7 @@ scenario('retention keeps what is needed, and may remove everything', async (mac
   machine.record();
   await a.retain({ retentionBytes: 0, belowOffset: 2 });
   await a.retain({ retentionBytes: 0, belowOffset: 3 });
+  await a.truncatePrefix(3);
   await a.retain({ retentionMs: 0 });
   await a.retain({ roll: true });
   await a.append();

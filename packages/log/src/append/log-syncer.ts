@@ -177,6 +177,7 @@ export class LogSyncer {
   async #syncAll(): Promise<void> {
     const covered = this.#covered();
     const { cuts } = this.#state;
+    const { last } = this.#state.segments;
     const unsynced = [...this.#unsynced];
     this.#unsynced.clear();
     this.#lastUnsynced = undefined;
@@ -187,7 +188,9 @@ export class LogSyncer {
       throw this.#fail('a sync of', thrown);
     }
     // A reset does not wait for a sync that started meanwhile.
-    if (cuts === this.#state.cuts) this.#noteSynced(covered, startedMs);
+    if (cuts !== this.#state.cuts) return;
+    // Retention does not wait either, if a journal has made the frames durable. No checkpoint may name their segment.
+    this.#noteSynced(last?.removed === true ? { ...covered, durable: undefined } : covered, startedMs);
   }
 
   #covered(): Covered {

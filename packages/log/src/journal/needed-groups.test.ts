@@ -98,3 +98,10 @@ it.each([
   writeUint32(forged, 0, crc32c(forged.subarray(4, Buffer.from(forged).readUint32BE(8))));
   expect(sequences([block(1, 0), forged])).toEqual([1]);
 });
+
+it.each([12, journalBlockBytes + 1])('ignores a group of %i bytes, whatever its checksum', (sizeBytes) => {
+  const forged = block(2, 0);
+  writeUint32(forged, 8, sizeBytes);
+  writeUint32(forged, 0, crc32c(forged.subarray(4, sizeBytes)));
+  expect([...journalGroupsIn(forged)]).toEqual([]);
+});
