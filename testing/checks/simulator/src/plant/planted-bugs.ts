@@ -19,8 +19,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
     file: 'packages/raft/src/rules/voting.ts',
     right: 'const granted = isFreeToVote(node, request) && hasSufficientLog(node, request);',
     wrong: `const granted = hasSufficientLog(node, request);
-  if (granted && request.type === MessageType.vote && node.vote !== noNode)
-    return node.send({ type: MessageType.voteResponse, to: from });`,
+  if (granted && real && node.vote !== noNode) return node.send(from, { kind: responseKindOf(request.kind), granted });`,
   },
   'acknowledge-before-sync': {
     what: 'what was handed to the disk counts as durable',
