@@ -65,6 +65,7 @@ function project(name: string, directories: readonly string[]): TestProjectInlin
         'packages/runtime/test/file-system.ts',
         'packages/runtime/test/fresh-memory.ts',
         'packages/runtime/test/programming-errors.ts',
+        ...(set === sets.ordinary ? ['scripts/test/no-warnings.ts'] : []),
         ...(process.env['TEST_CPU_TIME'] === undefined ? [] : ['scripts/test/cpu-time.ts']),
       ].map((file) => join(repositoryRoot, file)),
       testTimeout: timeouts.testMs,
