@@ -136,3 +136,12 @@ it('the state does not share replica arrays with commands', () => {
   for (const replicas of [created, changed]) replicas.push(3);
   expect(topicOf(state, 't').partitions.map(({ replicas }) => replicas)).toEqual([[1, 2], [1]]);
 });
+
+it('a topic that one batch deletes and recreates does not inherit the old filters', () => {
+  const create = (id: number) => createTopic('t', id, new Array(8).fill([id]));
+  const state = run(atLevel(16), create(1), {
+    kind: 'batch',
+    commands: [{ kind: 'deleteTopic', name: 't' }, create(2)],
+  });
+  expect(partitionsLedBy(state, 2)).toHaveLength(8);
+});

@@ -137,6 +137,7 @@ describe('a delta reports exactly', () => {
   it.each(securityKinds)('the first, a replaced and the last entry of %s', (kind) => {
     const none = atLevel(16);
     const { state, delta } = applyCommand(none, additions[kind]);
+    expect(changesOf(diffStates(none, { ...none, [kind]: sortedMapOf([['gone', {}]]).delete('gone') }))).toEqual({});
     const replaced = { ...state, [kind]: sortedMapOf([['other', {}]]) };
     for (const each of [delta, diffStates(state, replaced), diffStates(state, none)])
       expect(changesOf(each)).toEqual({ [`${kind}Changed`]: true });

@@ -208,3 +208,34 @@ it.each([
     eligibleReplicas,
   });
 });
+
+describe('new replicas', () => {
+  it('must be distinct and registered, and include the requested leader', () => {
+    const { isr: _, ...change } = withIsr(three(), 't', []);
+    const codes = [
+      [1, 1],
+      [1, 9],
+      [2, 3],
+    ].map((replicas) => codeOf(three(), { ...change, replicas, leader: 1 }));
+    expect(codes).toEqual(['INVALID_REPLICA_ASSIGNMENT', 'UNKNOWN_BROKER', 'ELECTION_NOT_POSSIBLE']);
+  });
+
+  it('cannot replace a reassignment whose added replica is the only one in sync', () => {
+    const moveTo = (brokerId: number) => ({ kind: 'beginReassignment', ...where, targetReplicas: [brokerId] }) as const;
+    const begun = run(three(), moveTo(4));
+    expect(codeOf(run(begun, withIsr(begun, 't', [4])), moveTo(2))).toBe('REASSIGNMENT_NOT_READY');
+  });
+});
+
+it.each([{ kind: 'configureBroker' }, { kind: 'configureTopic', name: 't' }] as const)(
+  '$kind that allows unclean elections elects a leader at once',
+  (target) => {
+    const { changes } = configure('t', 'unclean.leader.election.enable', 'true');
+    const dead = run(three(), withIsr(three(), 't', [1]), loses(1, 'everything'));
+    expect(partitionOf(run(dead, { ...target, changes }), 't')).toMatchObject({ leader: 2, uncleanEpoch: 2 });
+  },
+);
+
+it('a fenced follower stays eligible beside a sufficient ISR from level 1 on', () => {
+  expect([0, 1].map((level) => partitionOf(run(three(level), fence(3)), 't').eligibleReplicas)).toEqual([[], [3]]);
+});

@@ -3,9 +3,12 @@ import {
   createMetadataStateMachine,
   createStateBuilder,
   findViolation,
+  leaderEpoch,
   type MetadataState,
   type MetadataStateBuilder,
+  metadataVersion,
   type Partition,
+  partitionEpoch,
   quotaEntityKey,
   sortedMapOf,
 } from '@streambus/metadata';
@@ -56,7 +59,7 @@ const partition =
   () =>
     withPartition(smallState(level), fields);
 const head = (fields: Fields<MetadataState>) => () => ({ ...smallState(), ...fields }) as MetadataState;
-const lost = (brokerId: number, partitionEpoch = 0) => ({ brokerId, lacks: 'tail', partitionEpoch });
+const lost = (brokerId: number, epoch = 0) => ({ brokerId, lacks: 'tail', partitionEpoch: epoch });
 const entry = (key: string, value: unknown) => sortedMapOf([[key, value]]);
 const unsorted = new Map([
   ['a', '1'],
@@ -153,6 +156,7 @@ it.each<Case>([
 const noLoad = { replicaCount: 0, leaderCount: 0, preferredLeaderCount: 0 };
 
 it.each<[number, (state: MetadataState) => Fields<MetadataState>]>([
+  [1, (state) => withBroker(state, { brokerId: 9 })],
   [2, ({ topicNamesById }) => ({ topicNamesById: topicNamesById.set(topicId(2), 'u') })],
   [2, () => ({ topicNamesById: entry(topicId(2), 't') })],
   [2, ({ topics }) => ({ topics: entry('t', { ...topics.get('t'), name: 'u' }) })],
@@ -183,4 +187,12 @@ it('a repeated topic id is found hundreds of topics later', () => {
   }));
   const { violation } = inParts({ ...state, topics: sortedMapOf(topics.map((topic) => [topic.name, topic])) });
   expect(violation).toContain('2: topics t100 and t400 have the id');
+});
+
+it('no state is built before its parts have ended', () => {
+  expect(() => createStateBuilder().build()).toThrow('when its parts have ended');
+});
+
+it.each([-1, 0.5, 2 ** 53])('%d is neither an epoch nor a version', (value) => {
+  for (const convert of [leaderEpoch, partitionEpoch, metadataVersion]) expect(() => convert(value)).toThrow();
 });

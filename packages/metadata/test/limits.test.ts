@@ -171,6 +171,15 @@ describe('new partitions', () => {
     expect(codeOf(atLevel(16, 1), automatic(1, 10_000))).toBe('applied');
   });
 
+  it('are refused with the released messages, which sessions store', () => {
+    expect(refusalOf(atLevel(16), createTopic('u', 2, [[1, 1]])).message).toBe(
+      'replicas are [1,1]; they must be distinct brokers, at least one',
+    );
+    expect(refusalOf(atLevel(16), createTopic('', 2, [[1]])).message).toBe(
+      'topic name "": it must have 1 to 249 characters',
+    );
+  });
+
   it('need whole counts, and one assignment each', () => {
     const add = (...replicas: number[][]): MetadataCommand => ({
       kind: 'addPartitions',
