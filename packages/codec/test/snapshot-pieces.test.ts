@@ -124,7 +124,7 @@ describe('a restored snapshot', () => {
   });
 });
 
-it('the hash covers every piece of a large topic', () => {
+it('the hash and the snapshot cover every piece of a large topic', () => {
   const topic = firstTopic();
   const [other, usual] = topic.partitions as [Partition, Partition];
   const many = new Array<Partition>(1001).fill(usual);
@@ -132,7 +132,9 @@ it('the hash covers every piece of a large topic', () => {
     stateWith({ topics: [{ ...topic, partitions }] }),
   );
   expect(new Set(states.map(hashMetadataState)).size).toBe(4);
-  expect(states.slice(0, 2).map((state) => [...encodeMetadataStatePieces(state)].length)).toEqual([12, 13]);
+  const [whole = [], continued = []] = states.slice(0, 2).map((state) => [...encodeMetadataStatePieces(state)]);
+  expect([whole.length, continued.length]).toEqual([12, 13]);
+  expect(restored(continued).topics.get('a')?.partitions).toHaveLength(1001);
 });
 
 it('each level has its released format, and a later format is refused', () => {
@@ -206,9 +208,14 @@ describe('an invalid snapshot', () => {
 
   it('is not repaired by sharing the array of replicas with an ISR that differs', () => {
     const topic = firstTopic();
-    const partitions = [{ ...(topic.partitions[1] as Partition), replicas: [0, 1, 4], isr: [0, 4, 1] }];
-    expect(() => restored(encodeMetadataStatePieces(stateWith({ topics: [{ ...topic, partitions }] })))).toThrow(
-      'invariant 5',
-    );
+    for (const isr of [
+      [0, 4, 1],
+      [1, 4, 0],
+    ]) {
+      const partitions = [{ ...(topic.partitions[1] as Partition), replicas: [0, 1, 4], isr }];
+      expect(() => restored(encodeMetadataStatePieces(stateWith({ topics: [{ ...topic, partitions }] })))).toThrow(
+        'invariant 5',
+      );
+    }
   });
 });
