@@ -312,3 +312,24 @@ it('stop waits for the listener to close, and refuses the connections that arriv
   await clock.settle();
   expect(stopped).toHaveBeenCalled();
 });
+
+it('an attempt that is cancelled just as it connects sends nothing', async () => {
+  const node = await startScriptedNode();
+  const accepted = await node.listen(9);
+  const connect = node.network.connect.bind(node.network);
+  vi.spyOn(node.network, 'connect').mockImplementation((...args) =>
+    connect(...args).finally(() => node.transport.setPeers([])),
+  );
+  await node.setPeers(9);
+  expect(accepted).toMatchObject([{ verdict: undefined, closed: true }]);
+});
+
+it('a transport that is stopped while it fails to listen stays stopped', async () => {
+  const { clock, network } = await startScriptedNode();
+  const transport = createTransport(
+    { clusterId: 'test', nodeId: 5, listen: addressOf(5), channels: [kept] },
+    { clock, network },
+  );
+  await clock.until(Promise.allSettled([transport.start(), transport.stop()]));
+  await expect(transport.start()).rejects.toMatchObject({ code: 'TRANSPORT_STATE' });
+});

@@ -39,6 +39,13 @@ describe('with a call in each state', () => {
     expect([node.clock.pendingTimers, getEventListeners(node.controller.signal, 'abort')]).toEqual([0, []]);
   });
 
+  it('room on a channel continues the calls of that channel', async () => {
+    const node = start();
+    node.setResult('queued');
+    node.events.onRoom?.(2, 'notes');
+    expect(await node.take()).toContain('note: written');
+  });
+
   it('a lost connection fails only the sent call, and no id is used again', async () => {
     const node = start();
     node.disconnect();

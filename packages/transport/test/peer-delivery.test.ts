@@ -401,3 +401,22 @@ describe('guests', () => {
     expect(dialled).toEqual([]);
   });
 });
+
+it('no peer is added after a listener has stopped the transport', async () => {
+  const { transport, dialled } = await startScriptedNode({ peers });
+  transport.subscribe({ onPeerRemoved: () => transport.stop() });
+  transport.setPeers([peerOf(2)]);
+  expect(dialled).toEqual([1]);
+});
+
+it('a wrong argument is refused, and not taken for an unknown peer', async () => {
+  const { transport } = await startScriptedNode({ peers });
+  const wrong = '1' as never;
+  expect(() => transport.send(wrong, kept, '')).toThrow('must be');
+  expect(() => transport.trySend?.(wrong, kept, [])).toThrow('must be');
+  expect(() => transport.trySend?.(1, kept, [wrong])).toThrow('must be');
+  expect(() => transport.receive(kept, wrong)).toThrow('must be');
+  expect(() => transport.subscribe({ onPeerUp: wrong })).toThrow('must be');
+  expect(() => transport.redial?.(wrong)).toThrow('must be');
+  expect(() => transport.setGuests?.([], wrong)).toThrow('must be');
+});

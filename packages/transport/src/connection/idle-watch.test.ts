@@ -241,3 +241,13 @@ it('does not tick at a deadline between two ticks that new data have moved', asy
   await clock.advance(100);
   expect(ticks).toEqual([100, 200, 300, 400]);
 });
+
+it('leaves no timer if it is stopped during the last check of an overdue peer', () => {
+  const clock = new StallingClock();
+  const idleWatch = new IdleWatch(clock, { tickMs: 100, idleTimeoutMs: 100 }, { onTick: () => {}, onIdle: () => {} });
+  clock.stall(5000);
+  clock.fireTimers();
+  idleWatch.stop();
+  clock.runTurn();
+  expect(clock.pendingTimers).toBe(0);
+});

@@ -1,6 +1,7 @@
 import { createManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { defineChannel, jsonCodec } from '../api/channel.ts';
+import { TransportError } from '../api/errors.ts';
 import type { SendResult, TransportListener } from '../api/transport.ts';
 import { createMessenger } from './create-messenger.ts';
 import { defineRequest } from './define-request.ts';
@@ -41,6 +42,25 @@ describe('a messenger', () => {
     onTestFinished(() => close.mockRestore());
     messenger.stop();
     expect(close).not.toHaveBeenCalled();
+  });
+
+  it('refuses wrong arguments, and accepts a transport that cannot remove handlers', () => {
+    const transport = { nodeId: 1, send: vi.fn(), receive: vi.fn(), subscribe: vi.fn() };
+    expect(() => createMessenger({} as never, [])).toThrow('a transport');
+    expect(() => createMessenger(transport, [{} as never])).toThrow('an array of requests');
+    expect(() => createMessenger(transport, [], { admits: true as never })).toThrow('admits');
+    expect(createMessenger(transport, []).receive(events, () => {})).not.toThrow();
+  });
+
+  it.each([
+    ['TRANSPORT_INVALID_OPTION', { code: 'MESSENGER_UNKNOWN_REQUEST', outcome: 'rejected' }],
+    ['TRANSPORT_STATE', { code: 'TRANSPORT_STATE' }],
+  ] as const)('reports the error %s of its transport as %j', async (code, expected) => {
+    const { send, messenger } = createFixture();
+    send.mockImplementation(() => {
+      throw new TransportError(code, 'why');
+    });
+    await expect(messenger.write(2, events, 1)).rejects.toMatchObject(expected);
   });
 
   it('keeps the other calls to a peer when one fails', async () => {

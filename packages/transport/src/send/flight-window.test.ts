@@ -248,3 +248,9 @@ describe('whatever a peer acknowledges', () => {
     expect(window.windowBytes).toBe(maxWindowBytes);
   });
 });
+
+it('a window keeps a bounded number of time stamps, so the delay of older bytes is unknown', () => {
+  const window = new FlightWindow();
+  for (let nowMs = 1; nowMs <= 600; nowMs++) window.sent(1, nowMs);
+  expect([50, 100, 600].map((bytes) => window.acknowledged(bytes, 1000))).toEqual([undefined, 900, 400]);
+});
