@@ -233,7 +233,7 @@ describe.each([0, 1, 2].map((index) => firstSeed + index))('random searches (TES
   it('find a sentence that a record contains, or refuse it', () => {
     const words = 'user not NOT found and or in is like key size && || & - José 日本 a/b 5 key.pem x:y'.split(' ');
     let found = 0;
-    for (let round = 0; round < 200 * scale; round++) {
+    for (let round = 0; round < 2000; round++) {
       const sentence = several(() => pick(words)).join(' ');
       try {
         expect(finds(sentence, escaped({ message: `: ${sentence}.` })), sentence).toBe(true);

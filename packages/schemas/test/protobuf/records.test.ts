@@ -2,9 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { openFrame, ProtobufSchema, SchemaError } from '../../src/index.ts';
 
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
-
 const proto3 = (text: string): ProtobufSchema => new ProtobufSchema(`syntax = "proto3"; ${text}`);
 
 function problemOf(run: () => unknown): string | undefined {
@@ -104,7 +101,7 @@ describe('validation', () => {
           if (problem === undefined) accepted++;
         },
       ),
-      { numRuns: isFull ? 2000 : 500 },
+      { numRuns: 2000 },
     );
     expect(accepted).toBeGreaterThan(100);
   });
