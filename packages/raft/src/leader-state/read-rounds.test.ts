@@ -22,9 +22,14 @@ describe('read rounds', () => {
     expect(new TextDecoder().decode(rounds.newestContext)).toBe('11');
   });
 
-  it.each(['', '8', '11', '010', '10 ', '1e1', ':'])('ignore the context %j', (context) => {
+  it.each(['', '8', '11', '010', '10 ', '1e1', ':', '1/'])('ignore the context %j', (context) => {
     const { closedBy } = roundsOf(9, 10);
     expect([closedBy(2, context), closedBy(3, context)]).toEqual([[], []]);
+  });
+
+  it('read every digit', () => {
+    const { closedBy } = roundsOf(1234567890);
+    expect([closedBy(2, '1234567890'), closedBy(3, '1234567890')]).toEqual([[], [1234567890]]);
   });
 
   it('never reuse a number', () => {

@@ -95,6 +95,25 @@ describe('a replica that is streamed to', () => {
     expect(replica.status(false)).toMatchObject({ match: 12, next: 14, paused: false, inflightMessages: 1 });
   });
 
+  it('has a full window at exactly the byte limit, until whole appends are acknowledged', () => {
+    const replica = Replica.inherited(nodeId(2), at(10), {
+      maxInflightMessages: 9,
+      maxInflightBytes: 15,
+      probeTimeoutTicks: 0,
+    });
+    const allowanceAfter = (index: number) => {
+      replica.acknowledged(at(index), first, at(0));
+      return replica.allowance;
+    };
+    allowanceAfter(10);
+    send(replica, 2);
+    send(replica, 1);
+    expect([10, 11, 12].map(allowanceAfter)).toEqual(['nothing', 'emptyAppend', 'entries']);
+    send(replica, 1);
+    allowanceAfter(14);
+    expect(replica.status(false)).toMatchObject({ inflightMessages: 0, inflightBytes: 0 });
+  });
+
   it('is probed from match after a rejection that is not outdated', () => {
     const replica = streaming();
     send(replica, 3);

@@ -41,8 +41,8 @@ export class Effects {
   /** Queues a message, and asserts invariant 11. */
   send(message: Message): void {
     const { to } = message;
-    assert(to !== noNode, () => `message ${message.type} has no recipient`);
-    assert(to !== this.#self || this.waitsForWrite(message), () => `node ${to} sends itself message ${message.type}`);
+    assert(to !== noNode, 'invariant 11: a message has no recipient');
+    assert(to !== this.#self || this.waitsForWrite(message), 'invariant 11: a node sends itself a request');
     this.#messages.push(message);
   }
 

@@ -37,7 +37,7 @@ describe('commitment', () => {
     node.step('voteResponse');
     node.raft.readIndex(bytes('a'));
     node.step('appendResponse', { index: 5 });
-    expect([node.raft.commit, node.progress(1)?.match]).toEqual([2, 4]);
+    expect([node.raft.commit, node.progress(1)]).toMatchObject([2, { match: 4, recentActive: true }]);
     expect(node.work().slice(1)).toEqual(['heartbeat>2 commit=5 context=1', 'append>2 index=5 logTerm=3 commit=5']);
   });
 
