@@ -39,6 +39,9 @@ const operations = enumTable<AccessRule['operation']>('operation of an ACL', [
   'twoPhaseCommit',
 ]);
 
+const patterns = enumTable<string>('pattern of an ACL', ['literal', 'prefixed']);
+const permissions = enumTable<string>('permission of an ACL', ['allow', 'deny']);
+
 /** The numbers of `ScramMechanism`. */
 export const scramMechanisms: EnumTable<ScramMechanism> = enumTable('SCRAM mechanism', [
   'SCRAM-SHA-256',
@@ -49,12 +52,13 @@ export function ruleToWire(rule: AccessRule): wire.AccessRule.$Properties {
   const { resourceType, pattern, resourceName, principal, host, operation, permission } = rule;
   return {
     resourceType: resourceTypes.encode(resourceType),
-    isPrefix: pattern === 'prefixed',
+    // JavaScript callers use Kafka's upper-case names too, and a denial must never become a grant.
+    isPrefix: patterns.encode(`${pattern ?? 'literal'}`.toLowerCase()) === 1,
     resourceName,
     principal,
     host,
     operation: operations.encode(operation),
-    isDenial: permission === 'deny',
+    isDenial: permissions.encode(`${permission}`.toLowerCase()) === 1,
   };
 }
 
