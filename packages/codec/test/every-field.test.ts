@@ -113,6 +113,10 @@ describe('every field of a state', () => {
       everything: 'tail',
       group: 'topic',
       write: 'read',
+      prefixed: 'literal',
+      literal: 'prefixed',
+      deny: 'allow',
+      allow: 'deny',
       'SCRAM-SHA-256': 'SCRAM-SHA-512',
       'SCRAM-SHA-512': 'SCRAM-SHA-256',
     };
