@@ -392,3 +392,9 @@ it('a producer counts as only marked in the epoch that a marker has begun', asyn
   ] as const;
   expect(cases.map(([id, epoch]) => producers.isOnlyMarked(id, epoch))).toEqual([true, false, false, false]);
 });
+
+it('a compaction fails if its progress cannot be saved', async () => {
+  const { clock, disk, state } = (await open()).append(batchOf(1), 1);
+  disk.failNext({ operation: 'rename', code: 'DISK_IO', pathIncludes: 'partition-state' });
+  await expect(clock.until(state.compacted(1))).rejects.toMatchObject({ code: 'DISK_IO' });
+});
