@@ -36,6 +36,11 @@ describe('invalid bytes after the frames 0 and 1', () => {
     ['that begin with a whole read of zeros', 'garbage', [new Uint8Array(windowBytes), garbage]],
     ['that repeat the last frame', 'garbage', [bytesAt(1)]],
     ['of a frame with a frame in its payload', 'torn', [tornAround(2, bytesAt(3))]],
+    [
+      'of a frame with thousands of unrelated frames in it',
+      'torn',
+      [tornAround(2, Buffer.alloc(6000 * 32, bytesAt(9, 0)))],
+    ],
     ['of such a frame at a wrong offset', 'damage', [tornAround(7, bytesAt(8))]],
     [
       'of such a frame in a format that cannot tell',

@@ -101,6 +101,7 @@ describe.each([false, true])(
       bench.reservedBytes = 0;
       await fill(bench, a, a, a);
       expect(await delaying(bench, a)).toEqual([false]);
+      expect(await bench.offsets(a)).toEqual(upTo(22));
     });
 
     it('of all logs use the reserved space as soon as one write finds the disk full', async () => {

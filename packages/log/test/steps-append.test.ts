@@ -311,3 +311,10 @@ scenario('no frame is acknowledged while the name of its segment is not durable'
   await a.append();
   await a.append();
 });
+
+scenario('a log that is declared new creates its directory durably with the first frame', async (machine) => {
+  const a = await machine.log(0, { isNew: true });
+  a.options = { ...a.options, isNew: false };
+  machine.record();
+  await a.append();
+});

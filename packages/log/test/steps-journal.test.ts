@@ -362,3 +362,22 @@ scenario('reserved space stays with a running write while earlier bytes are writ
   await release();
   await machine.advance(100);
 });
+
+scenario('a roll creates no segment while the journaled frames are being synced', async (machine) => {
+  await machine.openJournal();
+  const a = await machine.log(3, { segmentBytes: 156 });
+  machine.record();
+  const release = machine.hold('sync a/0.log');
+  await a.append();
+  await release();
+});
+
+scenario('closing the journal starts no sync until those for a full file have ended', async (machine) => {
+  await machine.openJournal();
+  await machine.log(1);
+  const release = machine.hold('sync a/0.log');
+  await writeGroups(machine, await machine.log(), 16);
+  machine.record();
+  await machine.closeJournal();
+  await release();
+});

@@ -1,4 +1,5 @@
 import { scenariosOf } from './support/scenarios.ts';
+import { bytesOf, frame } from './support/test-log.ts';
 
 const scenario = scenariosOf('rewrite');
 const os = { sync: { kind: 'os' } } as const;
@@ -143,4 +144,29 @@ scenario('a long index of a rewrite is written with its frames', async (machine)
   const rewrite = await a.rewrite(0, 512);
   machine.failNext('remove a/0.1.index');
   await rewrite.abort();
+});
+
+scenario('a commit writes the index before the segment becomes part of the log', async (machine) => {
+  const a = await machine.log(4);
+  const rewrite = await a.rewrite(0, 3);
+  machine.record();
+  const release = machine.hold('create a/0.1.index');
+  await rewrite.commit();
+  await release();
+});
+
+scenario('a truncation at the start of a rewritten segment removes the next segment first', async (machine) => {
+  const a = await machine.log(7);
+  await (await a.rewrite(3, 6)).commit();
+  machine.record();
+  await a.truncateSuffix(3);
+});
+
+scenario('a rewrite syncs once per mebibyte', async (machine) => {
+  const a = await machine.log(4);
+  a.isChecked = false;
+  const rewrite = await a.log.rewrite({ fromOffset: 0, endOffset: 3 });
+  machine.record();
+  for (const [offset, payloadBytes] of [2 ** 20 - 32, 1].entries())
+    await a.call('write()', () => rewrite?.write([bytesOf(frame(offset, payloadBytes).chunks)]));
 });

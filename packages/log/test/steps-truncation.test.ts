@@ -302,3 +302,21 @@ scenario('a reset removes what a failed retention has left', async (machine) => 
   await a.retain({ retentionBytes: 0 });
   await a.reset(0);
 });
+
+scenario('retention on a full disk closes a file first, because an open one keeps its space', async (machine) => {
+  const a = await machine.log(4);
+  machine.record();
+  machine.failNext('create a/log-checkpoint', 'DISK_FULL');
+  const release = machine.hold('close a/0.log');
+  await a.retain({ retentionBytes: 0 });
+  machine.note('- the file is closed');
+  await release();
+});
+
+scenario('a truncation removes the index durably before it shortens the segment', async (machine) => {
+  const a = await machine.log(4);
+  machine.record();
+  const release = machine.hold('remove a/0.index');
+  await a.truncateSuffix(2);
+  await release();
+});
