@@ -56,6 +56,18 @@ describe('rewriting segments', () => {
     await clock.until(log.close());
   });
 
+  it('keeps its sources unless the part after the last megabyte is synced too', async () => {
+    const { log, clock, disk } = await tenFrames();
+    const rewrite = await clock.until(log.rewrite({ fromOffset: 0, endOffset: 4 }));
+    if (rewrite === undefined) throw new Error('no such segments');
+    for (const [offset, bytes] of [600_000, 600_000, 1, 1].entries())
+      await clock.until(rewrite.write([bytesOf(frame(offset, bytes).chunks)]));
+    disk.failNext({ operation: 'sync', code: 'DISK_IO', pathIncludes: '0.1.log' });
+    await expect(clock.until(rewrite.commit())).rejects.toMatchObject({ code: 'LOG_DISK' });
+    expect(await segmentNames(disk)).toEqual(['0.log', '4.log', '8.log']);
+    await clock.until(log.close());
+  });
+
   it('is there after a restart, also where everything is read', async () => {
     const { log, clock, open, disk } = await tenFrames();
     await clock.until(shorten(log, 0, 4));

@@ -487,3 +487,18 @@ it('waits for no replica outside of a proposal, and ignores a response of anothe
   state.onResponse({ ...proposal, leaderEpoch: 4 }, { kind: 'accepted', partitionEpoch: 21, isr: [1, 2] }, 2);
   expect(state.advanced(110, 110, 2)).toEqual([raised(110)]);
 });
+
+it.each([
+  [20, 95],
+  [21, -1],
+  [22, -1],
+  [23, -1],
+])(
+  'from partition epoch 20 to 23, a follower that lost records in epoch %i counts as at %i',
+  (partitionEpoch, endOffset) => {
+    const state = leader({ isr: [1, 2] });
+    fetched(state, 3, 95);
+    state.update(registration({ isr: [1, 2], partitionEpoch: 23, lostReplicas: [{ brokerId: 3, partitionEpoch }] }));
+    expect([...state.followers()].at(-1)).toMatchObject({ brokerId: 3, endOffset });
+  },
+);
