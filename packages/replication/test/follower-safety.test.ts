@@ -134,6 +134,26 @@ describe.each(['fetched', 'streamed'])('%s records', (way) => {
     expect(partition.counters).toMatchObject({ replicatedBatches: 1, replicatedBytes: sizeBytes });
   });
 
+  it.each<[string, number, (replica: ControlledReplica) => Promise<unknown>]>([
+    ['the next response', 1, (replica) => receive(replica, { logStartOffset: 1 })],
+    ['maintenance', 1, ({ partition }) => partition.maintain()],
+    ['a restart of the log', 9, (replica) => replica.respond(outOfRange(9))],
+  ])('leave a log start that could not be saved unreported until %s', async (_, startOffset, save) => {
+    const replica = await follower();
+    const { partition, clock } = replica;
+    const reported = () => [partition.safePosition(5)?.logStartOffset, partition.nextFetch()?.logStartOffset];
+    for (let attempt = 0; attempt < 2; attempt++) {
+      replica.disk.failNext({ operation: 'write', code: 'DISK_FULL', pathIncludes: 'log-checkpoint' });
+      await clock.until(receive(replica, { logStartOffset: 1 }));
+      await clock.settle();
+      expect(reported()).toEqual([0, 0]);
+    }
+    await clock.until(save(replica));
+    await clock.settle();
+    expect(reported()).toEqual([startOffset, startOffset]);
+    expect((await replica.crashAndOpen()).logStartOffset).toBe(startOffset);
+  });
+
   it('move the log start at most to the end of the log', async () => {
     const replica = await follower();
     await replica.clock.until(receive(replica, { logStartOffset: 9 }));

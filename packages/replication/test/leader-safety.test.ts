@@ -260,6 +260,13 @@ describe('a change of the ISR', () => {
     },
   );
 
+  it('is ignored by a replica that has not led since it was opened', async () => {
+    const { replica, accept } = await shrinking();
+    const partition = await replica.crashAndOpen();
+    accept();
+    expect(partition).toMatchObject({ role: 'none', highWatermark: 1 });
+  });
+
   it('is still known when the leader resumes the same epoch', async () => {
     const replica = (await leader()).lead({ partitionEpoch: 2, isr: [1] });
     const { partition } = replica;
@@ -357,6 +364,29 @@ describe('a change of role', () => {
       replica.lead({ leaderEpoch: 2, cut: { offset: 4, beforeEpoch: 2 } }).partition.whenRoleTaken(),
     );
     expect(replica.partition).toMatchObject({ logEndOffset: 4, epochs: [{ epoch: 2, startOffset: 0 }] });
+  });
+
+  it('with a cut never acknowledges a removed record, whose offset is used again', async () => {
+    const replica = await leader();
+    const { partition, clock } = replica;
+    const waits = [2, send(partition, ['removed'])].map((endOffset) => track(partition.whenAcknowledged(endOffset)));
+    await clock.until(replica.lead({ leaderEpoch: 2, cut: { offset: 2, beforeEpoch: 2 } }).partition.whenRoleTaken());
+    await clock.until(partition.whenStored(send(partition, ['other'])));
+    replica.report(3);
+    await clock.settle();
+    expect([partition.highWatermark, ...waits.map((wait) => wait())]).toEqual([3, 'resolved', 'PARTITION_NOT_LEADER']);
+  });
+
+  it('with a cut of all records lowers the memory only after its first write', async () => {
+    const replica = (await openReplica()).lead();
+    const release = replica.hold(/^memory begin/);
+    send(replica.partition, ['a']);
+    await replica.clock.settle();
+    // A memory may show a value before it is durable.
+    replica.remembered = { highWatermark: 0 };
+    await replica.lead({ leaderEpoch: 2, cut: { offset: 0, beforeEpoch: 2 } }).clock.settle();
+    await release();
+    expect([(await replica.crashAndOpen()).logEndOffset, replica.missing]).toEqual([0, undefined]);
   });
 
   it('with a cut that fails accepts no records', async () => {

@@ -42,6 +42,12 @@ it.each(['close', 'destroy'] as const)('%s waits for a running compaction', asyn
   expect([compacted(), ended()]).toEqual(['resolved', 'resolved']);
 });
 
+it.each(['close', 'destroy'] as const)('%s waits for a compaction that has yielded its turn', async (method) => {
+  const { partition, clock } = await compactable();
+  const compacted = track(partition.compact({ maxKeyBytes: 1000 }));
+  expect(await clock.until(partition[method]().then(compacted))).toBe('resolved');
+});
+
 it.each([
   ['destroy', /^remove/],
   ['deleteRecordsBefore', /^sync/],

@@ -131,6 +131,13 @@ describe('the leader of a stream', () => {
     },
   );
 
+  it('sends a high watermark at once although nothing else has changed', async () => {
+    const { first, receive, sent } = setUp({ tellsHighWatermarkAtOnce: true });
+    await receive({ started: [start(0)] });
+    first.raise(1);
+    expect(await sent()).toEqual(['0: 0 bytes, 0..1']);
+  });
+
   it('limits messages and the window, and serves the partitions in turn', async () => {
     const { first, second, receive } = setUp({ maxStreamedBytes: 1_800_000 });
     for (const partition of [first, second]) Object.assign(partition, { batchBytes: 600_000, logEndOffset: 2 });

@@ -47,6 +47,8 @@ export class FollowerLog {
   #refusedInEpoch = -1;
   /** While a streamed start offset is being saved: the previous one, and the latest that the leader has sent. */
   #trimming: { readonly fromOffset: number; toOffset: number } | undefined;
+  /** After a failed trim: the last durable start offset. The log's own has moved although it was not saved. */
+  #startBeforeFailedTrim: number | undefined;
   readonly counters: FollowerCounters = {
     replicatedBatches: 0,
     replicatedRecords: 0,
@@ -87,7 +89,14 @@ export class FollowerLog {
   /** The durable log start offset. The leader uses it to confirm DeleteRecords. */
   get savedStartOffset(): number {
     const { startOffset } = this.#parts.log;
-    return Math.min(startOffset, this.#trimming?.fromOffset ?? startOffset);
+    return Math.min(startOffset, this.#trimming?.fromOffset ?? startOffset, this.#startBeforeFailedTrim ?? startOffset);
+  }
+
+  /** Repeats a failed trim in the background. Without new records, the leader does not send its start offset again. */
+  retryTrim(): void {
+    const { log, gate } = this.#parts;
+    if (this.#startBeforeFailedTrim === undefined || this.#trimming !== undefined || !gate.isOpen) return;
+    this.#trimLater(log.startOffset);
   }
 
   /** Appends records that continue the log. */
@@ -100,7 +109,7 @@ export class FollowerLog {
     const sizeBytes = this.#append(received.batches);
     if (sizeBytes !== response.records.length) return { kind: 'failed', message: rejected };
     this.#parts.onLeaderEnds(response);
-    if (response.logStartOffset > log.startOffset) this.#trimLater(response.logStartOffset);
+    if (response.logStartOffset > this.savedStartOffset) this.#trimLater(response.logStartOffset);
     return sizeBytes > 0 ? { kind: 'appended', endOffset: log.endOffset } : { kind: 'unchanged' };
   }
 
@@ -209,13 +218,13 @@ export class FollowerLog {
     return sizeBytes;
   }
 
-  /** A failed trim needs no retry, because the leader sends its start offset again with the next records. */
+  /** A failed trim is repeated with the leader's next message, or by {@link retryTrim}. */
   #trimLater(leaderStartOffset: number): void {
     if (this.#trimming !== undefined) {
       this.#trimming.toOffset = leaderStartOffset;
       return;
     }
-    const trimming = { fromOffset: this.#parts.log.startOffset, toOffset: leaderStartOffset };
+    const trimming = { fromOffset: this.savedStartOffset, toOffset: leaderStartOffset };
     this.#trimming = trimming;
     const done = (): void => {
       this.#trimming = undefined;
@@ -228,8 +237,15 @@ export class FollowerLog {
   async #trim(leaderStartOffset: number): Promise<void> {
     const { log, partitionState } = this.#parts;
     const startOffset = Math.min(leaderStartOffset, log.endOffset);
-    if (startOffset <= log.startOffset) return;
-    await log.truncatePrefix(startOffset);
+    const { savedStartOffset } = this;
+    if (startOffset <= savedStartOffset) return;
+    try {
+      await log.truncatePrefix(startOffset);
+    } catch (thrown) {
+      this.#startBeforeFailedTrim = savedStartOffset;
+      throw thrown;
+    }
+    this.#startBeforeFailedTrim = undefined;
     partitionState.trimmed();
   }
 
@@ -277,6 +293,7 @@ export class FollowerLog {
       truncate(startOffset, async () => {
         await partitionState.forget();
         await log.reset(startOffset);
+        this.#startBeforeFailedTrim = undefined;
       }),
     );
     partitionState.cut();

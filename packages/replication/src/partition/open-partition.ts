@@ -97,11 +97,8 @@ export async function openPartition(
       highWatermark,
       rememberedEpoch: memory?.epoch,
     });
-    if (!recovery.isNew) {
-      // Records that a killed process wrote without a sync are still present. Sync them before they count as durable.
-      await log.flush();
-      await partitionState.restore();
-    }
+    // All records are durable here: the log's recovery has synced those that a killed process left unsynced.
+    if (!recovery.isNew) await partitionState.restore();
     const missing = missingRecords(log, memory);
     replica = new Replica({ ...options, directory }, dependencies, { log, partitionState, logger });
     events.passTo(replica);

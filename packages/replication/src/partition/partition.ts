@@ -315,7 +315,7 @@ export interface Partition extends AsyncDisposable {
    * Resolves when all records below `endOffset` are on every in-sync replica, as durable as the sync policy requires
    * (acks=all).
    *
-   * @throws PartitionError `PARTITION_NOT_LEADER` if this replica stops being the leader,
+   * @throws PartitionError `PARTITION_NOT_LEADER` if this replica stops being the leader or a cut removes the records,
    * `PARTITION_NOT_ENOUGH_REPLICAS`, `PARTITION_TIMED_OUT`, each with the outcome `unknown`;
    * `PARTITION_STORAGE_FAILED`, `PARTITION_CLOSED`
    */

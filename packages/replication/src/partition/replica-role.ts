@@ -316,6 +316,11 @@ export class ReplicaRoleDriver {
     return { safeEndOffset: this.#safeEndOffset, logStartOffset: this.#follower.savedStartOffset };
   }
 
+  /** See {@link FollowerLog.retryTrim}. */
+  retryTrim(): void {
+    this.#follower.retryTrim();
+  }
+
   /** Rejects all waiting requests. */
   close(): void {
     this.#acknowledgements.rejectAll(() => closed(this.#parts.name));
@@ -399,6 +404,8 @@ export class ReplicaRoleDriver {
 
   #onCut(): void {
     const { startOffset, endOffset } = this.#log;
+    // A leader keeps its waiting requests in its next epoch, where other records take the removed offsets.
+    this.#acknowledgements.rejectAbove(endOffset, truncated(this.#parts.name, endOffset));
     this.#readableEndOffset = endOffset;
     const highWatermark = this.#highWatermark;
     if (highWatermark < startOffset) this.#highWatermark = startOffset;
@@ -463,6 +470,10 @@ function notLeader(name: string): PartitionError {
     'PARTITION_NOT_LEADER',
     `this broker is no longer the leader of ${name}; the appended records may still be replicated`,
   );
+}
+
+function truncated(name: string, endOffset: number): PartitionError {
+  return unacknowledged('PARTITION_NOT_LEADER', `${name} was truncated at offset ${endOffset} for a new leader epoch`);
 }
 
 function tooFew(name: string): PartitionError {

@@ -463,6 +463,7 @@ export class Replica implements Partition {
   }
 
   async #maintain(neededOffset: number, aheadMs: number): Promise<void> {
+    this.#role.retryTrim();
     const { startOffset: from } = this.#log;
     const belowOffset = this.#retentionLimit(neededOffset);
     const now = { belowOffset, nowMs: this.#dependencies.clock.wallTimeMs() + aheadMs };

@@ -76,6 +76,7 @@ describe('contradicting epochs', () => {
     [[5 - 2 ** 31], {}, '5@0'],
     [[0, 0], { before: [{ epoch: 1, startOffset: 0 }] }, '1@0'],
     [[1, 9, 9, 9], { remembered: { epoch: 3, startOffset: 1, endOffset: 3 } }, '1@0 3@1 9@3'],
+    [[7, 7, 7, 3, 3], { remembered: { epoch: 3, startOffset: 4, endOffset: 5 } }, '3@0'],
     [[7, 7, 3], { remembered: { epoch: 3, startOffset: 2, endOffset: 3 } }, '3@0'],
   ])('%j with %j become %s', (said, stored, expected) => {
     expect(replay(said, stored)).toBe(expected);
@@ -93,6 +94,11 @@ describe('contradicting epochs', () => {
     [4 - 2 ** 31, 4],
   ])('from a leader in epoch 5, after epoch 2: %i becomes %i', (said, expected) => {
     expect(sentEpoch(said, 2, 5)).toBe(expected);
+  });
+
+  it('do not change a valid epoch after thousands of certain batches', () => {
+    const remembered = { epoch: 3, startOffset: 1, endOffset: 8193 };
+    expect(replay([7, ...new Array<number>(8192).fill(3), 4], { remembered })).toBe('3@0 4@8193');
   });
 
   it("keep the leader's own epoch, and are never corrected to a negative one", () => {

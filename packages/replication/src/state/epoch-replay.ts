@@ -44,7 +44,8 @@ export class EpochReplay {
     const own = isCertain ? rememberedEpoch : epoch < 0 ? likeliestEpoch(epoch, 0, highestEpoch) : epoch;
     const weight = isCertain ? certain : 1;
     const last = this.#runs.at(-1);
-    if (last?.epoch === own) last.weight += weight;
+    // Certainty counts once per run: above 2 ** 53, a sum would lose the weight of a single batch.
+    if (last?.epoch === own) last.weight = Math.max(last.weight + 1, weight);
     else this.#runs.push({ epoch: own, startOffset: firstOffset, weight });
   }
 

@@ -26,6 +26,15 @@ describe('leader epochs', () => {
     ]);
   });
 
+  it('are found for each offset, and are unknown before the first', () => {
+    const epochs = new LeaderEpochs([
+      { epoch: 1, startOffset: 1 },
+      { epoch: 4, startOffset: 3 },
+    ]);
+    epochs.truncatePrefix(0);
+    expect([0, 1, 2, 3, 4].map((offset) => epochs.epochOf(offset))).toEqual([-1, 1, 1, 4, 4]);
+  });
+
   it('never go back', () => {
     const epochs = new LeaderEpochs([{ epoch: 2, startOffset: 0 }]);
     expect(() => epochs.assign(1, 5)).toThrow('leader epoch 1 comes after 2');

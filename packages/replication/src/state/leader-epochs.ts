@@ -32,18 +32,13 @@ export class LeaderEpochs {
     return this.#last?.epoch ?? -1;
   }
 
-  /**
-   * Records that `epoch` starts at `startOffset`.
-   *
-   * @returns whether anything changed
-   */
-  assign(epoch: number, startOffset: number): boolean {
+  /** Records that `epoch` starts at `startOffset`. */
+  assign(epoch: number, startOffset: number): void {
     const last = this.#last;
-    if (last !== undefined && last.epoch === epoch) return false;
+    if (last !== undefined && last.epoch === epoch) return;
     assert(last === undefined || epoch > last.epoch, () => `leader epoch ${epoch} comes after ${last?.epoch}`);
     const kept = this.#starts.filter((start) => start.startOffset < startOffset);
     this.#set([...kept, { epoch, startOffset }]);
-    return true;
   }
 
   /**
@@ -57,7 +52,6 @@ export class LeaderEpochs {
   ): { readonly epoch: number; readonly endOffset: number } | undefined {
     if (epoch === this.latest) return { epoch, endOffset: logEndOffset };
     const next = this.#starts.findIndex((start) => start.epoch > epoch);
-    if (next === -1) return undefined;
     const found = this.#starts[next - 1];
     const following = this.#starts[next];
     if (following === undefined) return undefined;
@@ -76,24 +70,17 @@ export class LeaderEpochs {
     return this.#starts[lowerBound(this.#starts, ({ startOffset }) => startOffset <= offset) - 1];
   }
 
-  /** Removes the epochs of records at and after `offset`. @returns whether anything changed */
-  truncateSuffix(offset: number): boolean {
-    const before = this.#starts.length;
+  /** Removes the epochs of records at and after `offset`. */
+  truncateSuffix(offset: number): void {
     this.#set(this.#starts.filter((start) => start.startOffset < offset));
-    return this.#starts.length !== before;
   }
 
-  /**
-   * Removes the epochs of records below `offset`. The epoch of the record at `offset` then starts there. @returns
-   * whether anything changed
-   */
-  truncatePrefix(offset: number): boolean {
+  /** Removes the epochs of records below `offset`. The epoch of the record at `offset` then starts there. */
+  truncatePrefix(offset: number): void {
     const covering = this.#starts.findLastIndex((start) => start.startOffset <= offset);
-    if (covering === -1) return false;
     const first = this.#starts[covering];
-    if (first === undefined || (covering === 0 && first.startOffset === offset)) return false;
+    if (first === undefined) return;
     this.#set([{ epoch: first.epoch, startOffset: offset }, ...this.#starts.slice(covering + 1)]);
-    return true;
   }
 
   #set(starts: EpochStart[]): void {
