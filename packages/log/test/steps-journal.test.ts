@@ -381,3 +381,22 @@ scenario('closing the journal starts no sync until those for a full file have en
   await machine.closeJournal();
   await release();
 });
+
+scenario('a delayed write that finds the disk full is repeated after the delay', async (machine) => {
+  const a = await delayingLog(machine);
+  await a.append();
+  machine.record();
+  machine.failNext('write a/0.log', 'DISK_FULL');
+  await machine.advance(100);
+  await machine.advance(100);
+});
+
+for (const kind of ['acked', 'os'] as const) {
+  scenario(`a mebibyte without a sync starts one only with acked (${kind})`, async (machine) => {
+    await machine.openJournal();
+    const a = await machine.log(1, { sync: { kind } });
+    a.isChecked = false;
+    machine.record();
+    await a.append(1, 2 ** 20 - 52 - 32);
+  });
+}
