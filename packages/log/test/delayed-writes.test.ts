@@ -192,3 +192,25 @@ it.each([-1, 0.5, Number.NaN])('rejects a delay of %d', async (segmentWriteDelay
     code: 'LOG_INVALID_OPTION',
   });
 });
+
+it('the timer of a delayed write skips a segment that has since been synced, and written under another policy', async () => {
+  const { bench, log } = await start();
+  await bench.append(log);
+  log.configure({ sync: { kind: 'os' } });
+  appendFrames(log, 1);
+  await bench.clock.until(log.flush());
+  await bench.clock.until(log.whenWritten(appendFrames(log, 1)));
+  await bench.clock.advance(delayMs);
+  await bench.clock.until(log.flush());
+  expect(await offsetsAfterCrash(bench, 'unsynced')).toEqual(upTo(5));
+});
+
+it('frames that are durable in the journal cost no sync at a flush or a change of the policy', async () => {
+  const { bench, log } = await start();
+  await bench.append(log);
+  await bench.clock.until(log.flush());
+  log.configure({ sync: { kind: 'interval', intervalMs: 10 } });
+  log.configure({ sync: { kind: 'interval', intervalMs: 20 } });
+  await bench.clock.advance(20);
+  expect(bench.syncsOf(segment)).toBe(0);
+});
