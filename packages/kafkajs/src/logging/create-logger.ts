@@ -8,6 +8,8 @@ interface Threshold {
   level: logLevel;
 }
 
+const levelNames = ['NOTHING', 'ERROR', 'WARN', 'INFO', 'DEBUG'] as const;
+
 interface Scope {
   readonly namespace: string;
   readonly threshold: Threshold;
@@ -20,10 +22,10 @@ export function createLogger(clock: Clock, level: logLevel = logLevel.INFO, crea
   return output.loggerFor({ namespace: '', threshold });
 }
 
-/** KAFKAJS_LOG_LEVEL overrides the level that the application sets. */
+/** KAFKAJS_LOG_LEVEL overrides the level with which a logger is created, but not a later `setLogLevel`. */
 function thresholdFor(level: logLevel): Threshold {
-  const forced = Object.entries(logLevel).find(([name]) => name === process.env['KAFKAJS_LOG_LEVEL']?.toUpperCase());
-  return { level: forced?.[1] ?? level };
+  const forced = levelNames.find((name) => name === process.env['KAFKAJS_LOG_LEVEL']?.toUpperCase());
+  return { level: forced === undefined ? level : logLevel[forced] };
 }
 
 /** Where all loggers of one `Kafka` object write. */
