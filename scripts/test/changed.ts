@@ -25,6 +25,11 @@ export function changedTests(root: string, since: string | undefined): string[] 
   return testsConcernedBy(root, changed, files);
 }
 
+/** The setup files and reporters of vitest.config.ts, and what lies beside them. */
+function isSetup(file: string): boolean {
+  return /^(scripts|packages\/runtime)\/test\/[^/]+\.ts$/.test(file) && !isTest(file);
+}
+
 function mergeBase(root: string, since: string): string {
   return execFileSync('git', ['merge-base', since, 'HEAD'], { cwd: root, encoding: 'utf8' }).trim();
 }
@@ -32,10 +37,20 @@ function mergeBase(root: string, since: string): string {
 /** The tests among `files` that a change of `changed` concerns. */
 export function testsConcernedBy(root: string, changed: readonly string[], files: readonly string[]): string[] {
   if (changed.length === 0) return [];
-  if (changed.some((file) => common.has(file))) return files.filter(isTest);
+  if (changed.some((file) => common.has(file) || isSetup(file))) return files.filter(isTest);
   const directories = workspaceDirectories(root);
   const manifests = directories.filter((directory) => changed.includes(`${directory}/package.json`));
   const ofManifests = files.filter((file) => manifests.some((directory) => file.startsWith(`${directory}/`)));
-  const concerned = dependents(readFileGraph(readTree(root, files, directories)), [...changed, ...ofManifests]);
-  return files.filter((file) => isTest(file) && (concerned.has(file) || file.startsWith(aboutEverything)));
+  // The graph takes the path of a file that no longer exists for a directory.
+  const asDeleted = changed.map((file) => `${file}/`);
+  const concerned = dependents(readFileGraph(readTree(root, files, directories)), [
+    ...changed,
+    ...ofManifests,
+    ...asDeleted,
+  ]);
+  // Tests compute the paths of recordings and READMEs, so such a file concerns its whole package.
+  const data = changed.filter((file) => !/\.[cm]?[jt]s$/.test(file));
+  const withData = directories.map((one) => `${one}/`).filter((one) => data.some((file) => file.startsWith(one)));
+  const whole = [aboutEverything, ...withData];
+  return files.filter((file) => isTest(file) && (concerned.has(file) || whole.some((one) => file.startsWith(one))));
 }

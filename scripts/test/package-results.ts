@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 /** A package whose ordinary tests run unless they have passed with the same inputs. */
@@ -25,6 +25,8 @@ export interface TestPlan {
 
 export function planTests(packages: readonly TestedPackage[], isForced: boolean): TestPlan {
   const stale = packages.filter(({ resultFile }) => isForced || !existsSync(resultFile));
+  // A forced run that fails must not leave an earlier pass behind.
+  for (const { resultFile } of stale) rmSync(resultFile, { force: true });
   const others = packages.filter((one) => !stale.includes(one));
   return { stale, cached: sumResults(others.map(({ resultFile }) => JSON.parse(readFileSync(resultFile, 'utf8')))) };
 }

@@ -28,14 +28,18 @@ const planted = await installMutators((mutant) => {
   all.push(mutant);
   return isInSample(mutant) && needsRun(mutant);
 });
+const results = options.report ? [] : await runStryker();
 if (options.report) await listMutants();
-else record(await runStryker());
+else record(results);
 
 const names = new Set(all.map(({ name }) => name));
 const outdated = subject.files === undefined ? [...target.explained].filter((name) => !names.has(name)) : [];
 for (const name of outdated) console.log(`explained, but no longer in the source: ${name}`);
 const percent = printReport(all.filter(isInSample), outcomes, target.explained);
-process.exit(percent >= options.minPercent ? 0 : 1);
+// Without a time limit, only a broken worker leaves a mutant untried.
+const broken = options.minutes === undefined ? results.find((result) => outcomeOf(result) === 'untried') : undefined;
+if (broken !== undefined) console.error(`Some mutants could not be tried: ${broken.statusReason}`);
+process.exit(percent >= options.minPercent && broken === undefined ? 0 : 1);
 
 function isInSample({ name }: Mutant): boolean {
   const { index, count } = options.part;

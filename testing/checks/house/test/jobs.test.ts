@@ -135,3 +135,12 @@ it('npm test -- --changed reaches the brokers and their clients from the log, an
   expect(ofLog).not.toContain('packages/coordinator');
   expect(concerned('pnpm-lock.yaml').size).toBeGreaterThan(ofLog.size);
 });
+
+it.each([
+  ['packages/log/test/support/test-log.ts', 'packages/log/test/rewrite.test.ts'],
+  ['packages/log/README.md', 'packages/log/test/readme.test.ts'],
+  ['packages/runtime/test/programming-errors.ts', 'packages/log/test/rewrite.test.ts'],
+])('npm test -- --changed notices that %s is deleted', (deleted, test) => {
+  const remaining = files.filter((file) => file.startsWith('packages/log/') && file !== deleted);
+  expect(testsConcernedBy(root, [deleted], remaining)).toContain(test);
+});

@@ -39,6 +39,7 @@ it('npm test skips a package only if all of its files have passed, and still cou
   saveResults(packages, new Map(Object.entries(files)));
   expect(planTests(packages, false)).toEqual({ stale: [packages[1]], cached: { passed: 5, skipped: 3, skips: ['b'] } });
   expect(planTests(packages, true)).toEqual({ stale: packages, cached: { passed: 0, skipped: 0, skips: [] } });
+  expect(planTests(packages, false).stale, 'after a forced run without a result').toEqual(packages);
 });
 
 describe('npm start and npm test run their command as if they were it', () => {
