@@ -33,6 +33,20 @@ describe('a change with a wrong id', () => {
     expect(node.status().members).toMatchObject({ voters: [1, 2, 3], learners: [] });
   });
 
+  it('is refused on a follower that has not yet heard of the last change', async () => {
+    await using cluster = await startTestCluster(createJournal, { size: 5 });
+    const { clock, hub } = cluster;
+    const leader = await cluster.leader();
+    const [lagging = 0, removed = 0] = [1, 2, 3].filter((id) => id !== leader);
+    await clock.until(cluster.member(lagging).node.readBarrier());
+    hub.cutOneWay(leader, lagging);
+    await clock.until(cluster.member(leader).node.changeMembership([{ type: 'remove', id: removed }]));
+    const demoted = cluster.member(lagging).node.changeMembership([{ type: 'demote', id: removed }]);
+    hub.healAll();
+    await expect(clock.until(demoted)).rejects.toMatchObject({ code: 'RAFT_NODE_CHANGE_INVALID' });
+    expect(cluster.member(leader).node.status().members.learners).toEqual([]);
+  });
+
   it('removes no node, and succeeds, so that a removal can be repeated', async () => {
     expectWarnings('SB_RAFT_REMOVE_UNKNOWN');
     await using cluster = await startTestCluster(createJournal);

@@ -71,7 +71,9 @@ export class MembershipCalls {
     const promotesOnlyLearners = this.#dependencies.settings.bootstrapQuorum === 'all';
     // Outdated members can also let a change pass: `addLearner` of a voter would take its vote away.
     const isBehind = raft.leader === noNode || loop.applied < raft.commit;
-    if (!isBehind && misnamedChange(changes, loop.members, promotesOnlyLearners) === undefined) return;
+    // A follower cannot tell that from its own commit index. Only a removal means the same with any members.
+    const mayBeBehind = raft.leader !== raft.id && changes.some(({ type }) => type !== 'remove');
+    if (!isBehind && !mayBeBehind && misnamedChange(changes, loop.members, promotesOnlyLearners) === undefined) return;
     await this.#catchUp(signal);
     const refusal = misnamedChange(changes, loop.members, promotesOnlyLearners);
     if (refusal !== undefined) throw refusal;

@@ -42,6 +42,7 @@ describe('a membership change', () => {
     const calls = [];
     for (const index of [2, 3]) {
       calls.push(watch(script.node.changeMembership(changes(`addLearner ${index + 2}`))));
+      await script.confirmReads(index - 1);
       await script.place(index);
       await script.replicate([changeEntry(index, 2, ...changes(`addLearner ${index + 2}`))]);
       expect(script.takeForwards()).toEqual([2, 3].map((to) => ({ to, type: 'settle', index })));
@@ -136,7 +137,7 @@ describe('a membership change', () => {
   it('warns only of the removal of a node that is not a member', async () => {
     const script = await startFollower();
     watch(script.node.changeMembership(changes('remove 3, remove 9, addLearner 4')));
-    await script.clock.settle();
+    await script.confirmReads(1);
     expect(script.stepped.logger.lines.filter(({ level }) => level === 'warn')).toMatchObject([{ fields: { id: 9 } }]);
   });
 
