@@ -132,7 +132,8 @@ export class LogCompactor {
         for (let looked = 1; cursor.next(); looked++) {
           if (looked % recordsPerLook === 0) await this.#rest();
           const offset = firstOffset + cursor.offsetDelta;
-          if (cursor.keyBytes < 0) continue;
+          // The last run may have ended within this batch, and its keys would fill the table again.
+          if (cursor.keyBytes < 0 || offset < fromOffset) continue;
           if (!keys.put(section, cursor.keyStart, cursor.keyBytes, offset)) return offset;
         }
         await this.#rest();
