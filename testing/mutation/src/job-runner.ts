@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { flushCompileCache, registerHooks, stripTypeScriptTypes } from 'node:module';
 import { connect } from 'node:net';
 import { join, relative } from 'node:path';
+import { performance } from 'node:perf_hooks';
 import { createInterface } from 'node:readline';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
