@@ -81,6 +81,8 @@ function receiveFromEarlierTerm(node: NodeState, message: Incoming): void {
     case 'preVoteResponse':
       // An objection may arrive after the pre-vote was won.
       if (node.role.kind === 'candidate') heedObjection(node, message);
+      // A pre-vote never raises the voter's term, so a former member may stay in an earlier one for ever.
+      learnCommit(node, message);
       return;
     case 'stored':
       confirmWrite(node, message);
