@@ -1,6 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { hashMetadataState } from '@streambus/codec';
-import type { CommandFields, MetadataStore, Partition } from '@streambus/metadata';
+import {
+  type CommandFields,
+  latestMetadataLevel,
+  type MetadataStore,
+  metadataFeature,
+  type Partition,
+  supportedFeatures,
+} from '@streambus/metadata';
 
 const name = 'orders';
 const burstSize = 200;
@@ -11,9 +18,11 @@ export const steps = {
     for (const brokerId of [1, 2, 3]) {
       const incarnation = randomUUID();
       const endpoints = [{ listener: 'PLAINTEXT', host: '127.0.0.1', port: 9091 + brokerId }];
-      await store.registerBroker({ brokerId, incarnation, endpoints });
+      await store.registerBroker({ brokerId, incarnation, endpoints, supportedFeatures });
       await store.unfenceBroker({ brokerId, incarnation });
     }
+    // A new cluster is at level 0, which has no ACLs and no conditional changes of settings.
+    await store.setFeatureLevel({ name: metadataFeature, level: latestMetadataLevel });
   },
 
   async createTopic(store: MetadataStore) {

@@ -7,10 +7,10 @@ import {
   type Proposer,
   type ProposerCallOptions,
 } from '@streambus/metadata';
-import { assert, checkArgument, is } from '@streambus/runtime';
+import { assert, checkArgument, is, toError } from '@streambus/runtime';
 import { CodecError } from './errors.ts';
 import { decodeMetadataAnswer } from './metadata-answers.ts';
-import { encodeMetadataCommand } from './metadata-commands.ts';
+import { decodeMetadataCommand, encodeMetadataCommand } from './metadata-commands.ts';
 
 /** A prepared command. It is applied at most once, however often it is proposed. */
 export interface LogProposal {
@@ -60,7 +60,9 @@ export function createMetadataProposer(log: ReplicatedLog): Proposer {
   return {
     async prepare(command, options) {
       requireKnownLevel(command);
-      const proposal = await prepare(encodeMetadataCommand(command), options);
+      const data = encodeMetadataCommand(command);
+      requireDecodable(data);
+      const proposal = await prepare(data, options);
       return {
         submit: async (attempt) => decodeResult(await proposal.submit(attempt)),
         abandon: () => proposal.abandon(),
@@ -109,6 +111,19 @@ function requireKnownLevel(command: MetadataCommand): void {
       'CODEC_NOT_ENCODABLE',
       `metadata level is ${each.level}; it must be at most ${latestMetadataLevel} in this version`,
     );
+  }
+}
+
+/**
+ * A committed entry that cannot be decoded stops every replica permanently. The encoder does not rule that out: for
+ * example, it writes a lone surrogate as invalid UTF-8.
+ */
+function requireDecodable(data: Uint8Array): void {
+  try {
+    decodeMetadataCommand(data);
+  } catch (error) {
+    const cause = toError(error);
+    throw new CodecError('CODEC_NOT_ENCODABLE', `no replica could decode the command: ${cause.message}`, { cause });
   }
 }
 

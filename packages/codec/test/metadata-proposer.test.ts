@@ -131,6 +131,22 @@ describe('proposing metadata to a replicated log', () => {
     expect(results.map((result) => result.version)).toEqual([1, 2, 3]);
   });
 
+  it('proposes no command that replicas cannot decode', async () => {
+    const log = createTestLog();
+    const prepare = vi.spyOn(log, 'prepare');
+    const proposer = createMetadataProposer(log);
+    const cut = { kind: 'deleteTopic', name: 'team \ud83d' } as const;
+    for (const each of [cut, { kind: 'batch', commands: [cut] }] as const) {
+      await expect(proposer.prepare(each, { signal })).rejects.toMatchObject({
+        code: 'CODEC_NOT_ENCODABLE',
+        outcome: 'rejected',
+      });
+    }
+    expect(prepare).not.toHaveBeenCalled();
+    const whole = await proposer.prepare({ ...command, rack: 'team \u{1f600} \ufffd' }, { signal });
+    expect(await whole.submit({ signal })).toMatchObject({ status: 'applied' });
+  });
+
   it('opens sessions itself where the log has no prepare, and another when one has expired', async () => {
     const { prepare: _, ...log } = createTestLog();
     const proposer = createMetadataProposer(log);

@@ -1,4 +1,5 @@
 import type { ConfigChange, MetadataCommand, SingleCommand } from '../commands/commands.ts';
+import { withPlainSettings } from '../commands/plain-settings.ts';
 import type { CommandAnswer, Refusal } from '../commands/results.ts';
 import { isRefusalCode, MetadataError, quoted } from '../errors/errors.ts';
 import { metadataLevel } from '../features/metadata-level.ts';
@@ -27,9 +28,10 @@ export function refusedSettings(state: MetadataState, command: MetadataCommand):
 
 /** The result that a command would get now, without proposing it (`validateOnly` in Kafka). */
 export function tryCommand(state: MetadataState, command: MetadataCommand): CommandAnswer {
-  const refusal = refusedSettings(state, command);
+  const plain = withPlainSettings(command);
+  const refusal = refusedSettings(state, plain);
   return refusal === undefined
-    ? applyCommand(state, command).answer
+    ? applyCommand(state, plain).answer
     : { status: 'refused', version: state.version, refusal };
 }
 

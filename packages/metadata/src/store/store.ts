@@ -10,6 +10,7 @@ import {
   type Timer,
 } from '@streambus/runtime';
 import type { CommandKind, CommandOf, MetadataCommand } from '../commands/commands.ts';
+import { withPlainSettings } from '../commands/plain-settings.ts';
 import type { CommandAnswer, ResultOf } from '../commands/results.ts';
 import { MetadataError } from '../errors/errors.ts';
 import { emptyState } from '../state/content.ts';
@@ -270,7 +271,8 @@ class Store implements MetadataStore {
     };
   }
 
-  async #propose(command: MetadataCommand, options: CallOptions): Promise<CommandAnswer> {
+  async #propose(given: MetadataCommand, options: CallOptions): Promise<CommandAnswer> {
+    const command = withPlainSettings(given);
     const refusal = refusedSettings(this.state, command);
     if (refusal !== undefined) return { status: 'refused', version: this.state.version, refusal };
     return this.#persist(`command ${command.kind}`, options, new CommandCall(this.#dependencies.proposer, command));
