@@ -34,6 +34,21 @@ describe('what there is to compact', () => {
     expect(compactionBacklog(log, { minCompactionLagMs: 8000 })).toMatchObject({ endOffset: 20, dirtyBytes: 0 });
   });
 
+  it.each([
+    [-1, 9000, 20],
+    [-1, 0, 40],
+    [0, 9000, 40],
+    [9000, 0, 20],
+    [5000, 0, 40],
+  ])('with timestamp %i and append time %i ends at offset %i', (maxTimestampMs, lastAppendMs, endOffset) => {
+    const timed = segments.map((segment) => ({ ...segment, maxTimestampMs, lastAppendMs }));
+    expect(compactionBacklog({ ...log, segments: timed }, { minCompactionLagMs: 5000 }).endOffset).toBe(endOffset);
+  });
+
+  it('has a dirty ratio of 0 in an empty log', () => {
+    expect(compactionBacklog({ ...log, segments: [] }, {}).dirtyRatio).toBe(0);
+  });
+
   it('is due when it is much, or old', () => {
     expect(compactionBacklog(log, { minCleanableDirtyRatio: 0.49 }).isDue).toBe(true);
     expect(compactionBacklog({ ...log, compactedOffset: 10 }, {}).isDue).toBe(true);
@@ -60,6 +75,15 @@ describe('segments that become one', () => {
       [20, 30, 1],
     ]);
     expect(ranges(40, 50)).toHaveLength(4);
+  });
+
+  it('may start at any offset', () => {
+    const late = segments.map((one) => ({
+      ...one,
+      baseOffset: one.baseOffset + 2 ** 32,
+      endOffset: one.endOffset + 2 ** 32,
+    }));
+    expect(groupSegments(late, 2 ** 33, 1000)).toHaveLength(1);
   });
 
   it('span no more offsets than an index can say', () => {
