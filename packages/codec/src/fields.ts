@@ -12,6 +12,14 @@ export function int32(value: number, what: string): number {
   throw new CodecError('CODEC_NOT_ENCODABLE', `${what} is ${value}; it must be an integer from -2^31 to 2^31-1`);
 }
 
+/** JavaScript callers pass the name of a constant too, which protobufjs would write as 0. @throws CodecError */
+export function constant(constants: Readonly<Record<string, number>>, value: number | string): number {
+  if (typeof value !== 'string') return value;
+  const number = constants[value] ?? Number(value);
+  if (Number.isInteger(number)) return number;
+  throw new CodecError('CODEC_NOT_ENCODABLE', `"${value}" is not one of ${Object.keys(constants).join(', ')}`);
+}
+
 /** Checks numbers for a repeated 32-bit field. @throws CodecError `CODEC_NOT_ENCODABLE` */
 export function int32s(values: readonly number[], what: string): number[] {
   return values.map((value) => int32(value, what));

@@ -6,7 +6,7 @@ import {
   type ConfChangeV2,
   nodeId,
 } from '@streambus/raft';
-import { count, numberAmong, numberTable } from './fields.ts';
+import { constant, count, numberAmong, numberTable } from './fields.ts';
 import { raft as wire } from './generated/wire.js';
 import { plainBytes } from './raft-log.ts';
 import { fromBytes, toBytes } from './wire.ts';
@@ -15,7 +15,7 @@ import { fromBytes, toBytes } from './wire.ts';
 export function encodeConfChange({ id, type, nodeId, context }: ConfChange): Uint8Array {
   return toBytes(wire.ConfChange, {
     id: count(id, 'id of a membership change'),
-    type,
+    type: constant(ConfChangeType, type),
     nodeId: count(nodeId, 'node id'),
     context: context.length === 0 ? null : context,
   });
@@ -34,8 +34,11 @@ export function decodeConfChange(bytes: Uint8Array): ConfChange {
 /** Encodes a membership change of any number of nodes (`raftpb.ConfChangeV2`). @throws CodecError */
 export function encodeConfChangeV2({ transition, changes, context }: ConfChangeV2): Uint8Array {
   return toBytes(wire.ConfChangeV2, {
-    transition,
-    changes: changes.map(({ type, nodeId }) => ({ type, nodeId: count(nodeId, 'node id') })),
+    transition: constant(ConfChangeTransition, transition),
+    changes: changes.map(({ type, nodeId }) => ({
+      type: constant(ConfChangeType, type),
+      nodeId: count(nodeId, 'node id'),
+    })),
     context: context.length === 0 ? null : context,
   });
 }

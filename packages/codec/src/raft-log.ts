@@ -11,7 +11,7 @@ import {
   type SnapshotMetadata,
   term,
 } from '@streambus/raft';
-import { count, numberAmong, numberTable } from './fields.ts';
+import { constant, count, numberAmong, numberTable } from './fields.ts';
 import { raft as wire } from './generated/wire.js';
 import { fromBytes, toBytes } from './wire.ts';
 
@@ -88,7 +88,7 @@ const entryTypes = numberTable(EntryType);
 export function entryToWire(entry: Entry): wire.Entry.$Properties {
   const { type, data } = entry;
   return {
-    type,
+    type: constant(EntryType, type),
     term: count(entry.term, 'term of an entry'),
     index: count(entry.index, 'index of an entry'),
     data: data.length === 0 ? null : data,

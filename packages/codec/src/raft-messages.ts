@@ -1,5 +1,5 @@
 import { logIndex, type Message, MessageType, nodeId, term } from '@streambus/raft';
-import { count, numberAmong, numberTable } from './fields.ts';
+import { constant, count, numberAmong, numberTable } from './fields.ts';
 import { raft as wire } from './generated/wire.js';
 import { entryFromWire, entryToWire, plainBytes, snapshotFromWire, snapshotToWire } from './raft-log.ts';
 import { fromBytes, toBytes } from './wire.ts';
@@ -19,7 +19,7 @@ const messageTypes = numberTable(MessageType);
 function messageToWire(message: Message): wire.Message.$Properties {
   const { type, reject, snapshot, context } = message;
   return {
-    type,
+    type: constant(MessageType, type),
     to: count(message.to, 'to'),
     from: count(message.from, 'from'),
     term: count(message.term, 'term'),
