@@ -76,6 +76,16 @@ describe('with the default options of connectMembers', () => {
     expect(three.journal.entries).toEqual(['a', 'b']);
   });
 
+  it('the members report a learner that has founded a cluster instead of joining', async () => {
+    await using world = new AssembledNodes();
+    const [one] = await found(world);
+    await world.until(one.node.changeMembership([{ type: 'addLearner', ...member(4) }]));
+    await world.start(4, { members: [4], peers: [] });
+    await world.clock.advance(3000);
+    expect(one.logger.lines.filter(({ fields }) => fields['code'] === 'SB_RAFT_FOREIGN_CLUSTER')).toHaveLength(1);
+    await world.until(one.node.propose(encode('b')));
+  });
+
   it('a learner joins that names only a follower', async () => {
     await using world = new AssembledNodes();
     const [one] = await found(world);

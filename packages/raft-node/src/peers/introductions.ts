@@ -283,7 +283,11 @@ export class Introductions {
       this.#refuse(from, acquaintance, { knownStorageId: known, isOlderCopy: true });
       return;
     }
-    if (introduction.isProbe === true) return;
+    if (introduction.isProbe === true) {
+      // A new member that was started without `join` has founded a cluster of its own.
+      if (isMember(from) && this.#isForeign(firstVoters)) this.#parts.onForeign(from, firstVoters, this.#firstVoters);
+      return;
+    }
     acquaintance.firstVoters = firstVoters;
     // A known peer stays accepted. Earlier versions did not compare initial voters, and the peer has followed this
     // cluster ever since.
