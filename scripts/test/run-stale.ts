@@ -6,26 +6,13 @@ import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import { closingLine } from '../closing-line.mjs';
 import { exitLike, repositoryRoot, run, turbo } from '../toolchain.mjs';
-import { planTests } from './package-results.ts';
+import { planTests, type TestedPackage } from './package-results.ts';
 import { workerFlags } from './worker-flags.ts';
 
 type Task = Readonly<Record<'task' | 'command' | 'directory' | 'hash', string>>;
 
 const options = process.argv.slice(2);
-const { tasks }: { tasks: readonly Task[] } = JSON.parse(
-  execFileSync(process.execPath, [turbo, 'run', 'test', '--dry=json', ...options], {
-    cwd: repositoryRoot,
-    encoding: 'utf8',
-    maxBuffer: 1 << 28,
-    stdio: 'pipe',
-  }),
-);
-const packages = tasks
-  .filter(({ task, command }) => task === 'test' && command !== '<NONEXISTENT>')
-  .map(({ directory, hash }) => ({
-    directory: directory.replaceAll(sep, '/'),
-    resultFile: join(repositoryRoot, '.turbo', 'cache', `${hash}-tests.json`),
-  }));
+const packages = hashPackages();
 const plan = planTests(packages, options.includes('--force') || /^(1|true)$/.test(process.env['TURBO_FORCE'] ?? ''));
 console.log(`Packages to test: ${plan.stale.length}. Unchanged: ${packages.length - plan.stale.length}.`);
 
@@ -39,6 +26,9 @@ if (plan.stale.length === 0) {
   const vitest = join(repositoryRoot, 'node_modules', 'vitest', 'vitest.mjs');
   const ending = await run(process.execPath, [vitest, 'run'], { env });
   rmSync(directory, { recursive: true, force: true });
+  // After an edit during the run, it is unknown which version of the inputs has passed.
+  const current = new Set(hashPackages().map(({ resultFile }) => resultFile));
+  for (const { resultFile } of plan.stale) if (!current.has(resultFile)) rmSync(resultFile, { force: true });
   exitLike(ending);
 }
 
@@ -54,4 +44,21 @@ async function compileBroker(): Promise<void> {
   );
   // The tests report a source that does not load.
   if (ending.signal !== null) exitLike(ending);
+}
+
+function hashPackages(): TestedPackage[] {
+  const { tasks }: { tasks: readonly Task[] } = JSON.parse(
+    execFileSync(process.execPath, [turbo, 'run', 'test', '--dry=json', ...options], {
+      cwd: repositoryRoot,
+      encoding: 'utf8',
+      maxBuffer: 1 << 28,
+      stdio: 'pipe',
+    }),
+  );
+  return tasks
+    .filter(({ task, command }) => task === 'test' && command !== '<NONEXISTENT>')
+    .map(({ directory, hash }) => ({
+      directory: directory.replaceAll(sep, '/'),
+      resultFile: join(repositoryRoot, '.turbo', 'cache', `${hash}-tests.json`),
+    }));
 }

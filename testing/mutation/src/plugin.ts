@@ -72,9 +72,9 @@ class WarmRunner implements TestRunner {
       const { testId, message = 'hangs or crashes' } = result?.failure ?? {};
       const suspects = batch.filter(({ id }) => testId === undefined || id === testId);
       if (!(await this.#passWithoutMutant(suspects))) continue;
-      if (result === undefined || result.hasTimedOut) return { status: MutantRunStatus.Timeout, reason: message };
-      // What an earlier mutant has left running can fail a test too, but hardly before and after a pass.
+      // A busy machine, or what an earlier mutant has left running, can fail a test too, but hardly before and after a pass.
       if (await this.#pass(suspects, mutant)) continue;
+      if (result === undefined || result.hasTimedOut) return { status: MutantRunStatus.Timeout, reason: message };
       if (testId !== undefined) this.#order.recordKill(testId, activeMutant.fileName);
       const killedBy = suspects.map(({ id }) => id);
       return { status: MutantRunStatus.Killed, killedBy, failureMessage: message, nrOfTests };
