@@ -283,11 +283,7 @@ export class Introductions {
       this.#refuse(from, acquaintance, { knownStorageId: known, isOlderCopy: true });
       return;
     }
-    if (introduction.isProbe === true) {
-      // A new member that was started without `join` has founded a cluster of its own.
-      if (isMember(from) && this.#isForeign(firstVoters)) this.#parts.onForeign(from, firstVoters, this.#firstVoters);
-      return;
-    }
+    if (introduction.isProbe === true) return this.#checkProbe(from, firstVoters);
     acquaintance.firstVoters = firstVoters;
     // A known peer stays accepted. Earlier versions did not compare initial voters, and the peer has followed this
     // cluster ever since.
@@ -318,6 +314,12 @@ export class Introductions {
     if (!hasAccepted) this.#introduce(from, true);
     this.#accepted(from, acquaintance, { acceptedHere: true });
     this.#parts.addresses.receive(from, introduction.addresses);
+  }
+
+  /** A new member that was started without `join` has founded a cluster of its own. */
+  #checkProbe(from: NodeId, firstVoters: readonly number[]): void {
+    if (this.#parts.isMember(from) && this.#isForeign(firstVoters))
+      this.#parts.onForeign(from, firstVoters, this.#firstVoters);
   }
 
   /** A full disk must not cut this node off: the earlier mark stays valid, and the peer's next mark is stored again. */
