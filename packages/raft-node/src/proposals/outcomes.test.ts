@@ -98,7 +98,8 @@ describe('a forwarded proposal', () => {
 
     await script.notify('onPeerDown', 2);
     watch(script.node.propose(data));
-    watch(script.node.changeMembership([{ type: 'addLearner', id: 4 }]));
+    // Other changes enter the queue only after a read barrier.
+    watch(script.node.changeMembership([{ type: 'remove', id: 3 }]));
     await script.clock.settle();
     for (const _ of [1, 2]) watch(script.node.propose(data));
     await script.connect(2);
