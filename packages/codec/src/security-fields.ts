@@ -120,7 +120,9 @@ export function entityToWire({ user, clientId, ip }: QuotaEntity): wire.QuotaEnt
 /** The default entity is an empty name. */
 function entityName(name: string | null | undefined): string | null {
   if (name === '') throw new CodecError('CODEC_NOT_ENCODABLE', 'the name of a quota entity is empty');
-  return name === null ? '' : (name ?? null);
+  if (name === undefined) return null;
+  // protobufjs would write a numeric id as the empty name.
+  return name === null ? '' : String(name);
 }
 
 export function entityFromWire(entity: wire.QuotaEntity.$Properties | null | undefined): QuotaEntity {

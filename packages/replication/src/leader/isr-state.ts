@@ -53,7 +53,10 @@ export class IsrState {
 
   /** Whether enough replicas are in sync. Replicas that a proposal adds do not count yet. */
   get isEnough(): boolean {
-    return this.committed.length >= this.#registration.minInsyncReplicas;
+    // The leader waits only for replicas, so a repeated or unknown id in the ISR is not a copy.
+    let copies = 0;
+    for (const brokerId of this.#registration.replicas) if (this.committed.includes(brokerId)) copies++;
+    return copies >= this.#registration.minInsyncReplicas;
   }
 
   /** Whether the broker is in the ISR, or may already be. */

@@ -502,3 +502,8 @@ it.each([
     expect([...state.followers()].at(-1)).toMatchObject({ brokerId: 3, endOffset });
   },
 );
+
+it.each([{ isr: [1, 1] }, { isr: [1, 9] }])('the ISR $isr has only one copy, and acknowledges nothing', ({ isr }) => {
+  const state = leader({ isr });
+  expect([state.isEnoughInSync, state.advanced(110, 110, 1)]).toEqual([false, []]);
+});

@@ -32,3 +32,9 @@ it.each([
 ])('refuses %o, which could widen access', (given, message) => {
   expect(() => encodeMetadataCommand(adding(given))).toThrow(message);
 });
+
+it('does not turn the quota of a numeric user id into the default of all users', () => {
+  const changes = [{ entity: { user: 42 as never }, key: 'producer_byte_rate', value: 5 }] as const;
+  const bytes = encodeMetadataCommand({ kind: 'configureClientQuotas', changes });
+  expect(decodeMetadataCommand(bytes)).toMatchObject({ changes: [{ entity: { user: '42' } }] });
+});
