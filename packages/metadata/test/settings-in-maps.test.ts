@@ -7,8 +7,9 @@ import {
   tryCommand,
 } from '@streambus/metadata';
 import { createLocalProposer } from '@streambus/metadata/testing';
+import { silentLogger } from '@streambus/runtime';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 
 const key = 'retention.ms';
 const changes = [{ operation: 'set', key, value: '1000' }] as const;
@@ -21,18 +22,18 @@ const topic = {
 /** The types do not allow a Map, but JavaScript does. */
 const mapOf = (value: string) => new Map([[key, value]]) as unknown as Record<string, string>;
 
-async function createStore() {
+async function createStore(level: number = latestMetadataLevel, logger = silentLogger) {
   const stateMachine = createMetadataStateMachine();
   const proposer = createLocalProposer(stateMachine);
   const store = createMetadataStore(
     {},
-    { proposer, stateMachine, clock: createManualClock(), random: createSeededRandom(1) },
+    { proposer, stateMachine, clock: createManualClock(), random: createSeededRandom(1), logger },
   );
   const broker = { brokerId: 1, incarnation: 'first' };
   const endpoints = [{ listener: 'PLAINTEXT', host: 'localhost', port: 9092 }];
   await store.registerBroker({ ...broker, endpoints, supportedFeatures });
   await store.unfenceBroker(broker);
-  await store.setFeatureLevel({ name: metadataFeature, level: latestMetadataLevel });
+  await store.setFeatureLevel({ name: metadataFeature, level });
   return store;
 }
 
@@ -58,4 +59,23 @@ it.each([
   expect(await store.submit(stale)).toMatchObject(refused);
   expect(await store.submit({ kind: 'batch', commands: [stale] })).toMatchObject(refused);
   expect(await store.submit({ ...command, expected: mapOf('1000') })).toMatchObject({ status: 'applied' });
+});
+
+it('compares expected values at a level whose state machine does not', async () => {
+  const store = await createStore(14);
+  await store.createTopic({ ...topic, configs: { [key]: '-1' } });
+  const change = (value: string) => store.configureTopic({ name: 'orders', changes, expected: { [key]: value } });
+  await expect(change('5')).rejects.toMatchObject({ code: 'STALE_CONFIG' });
+  await change('-1');
+  expect(store.state.topics.get('orders')?.configs).toEqual(mapOf('1000'));
+});
+
+it('warns of a misspelled optional field, and refuses the string "false" for replace', async () => {
+  const warn = vi.fn();
+  const store = await createStore(latestMetadataLevel, { ...silentLogger, warn });
+  const misspelled = { ...topic, config: { [key]: '-1' } };
+  await store.createTopic(misspelled);
+  expect(warn.mock.calls).toEqual([[{ code: 'SB_UNKNOWN_OPTION' }, expect.stringContaining('did you mean configs?')]]);
+  const replace = 'false' as never;
+  await expect(store.configureTopic({ name: 'orders', changes, replace })).rejects.toThrow('replace of configureTopic');
 });
