@@ -2,7 +2,15 @@ import type { SupportedFeature } from '@streambus/metadata';
 import type { CommandCodec, CommandCodecs } from './command-codec.ts';
 import { int32 } from './fields.ts';
 import type { metadata as wire } from './generated/wire.js';
-import { endpointFromWire, endpointToWire, featureFromWire, featureToWire, given } from './metadata-fields.ts';
+import {
+  demotionFromWire,
+  demotionToWire,
+  endpointFromWire,
+  endpointToWire,
+  featureFromWire,
+  featureToWire,
+  given,
+} from './metadata-fields.ts';
 
 type BrokerKind =
   | 'registerBroker'
@@ -45,6 +53,8 @@ export const brokerCommands: CommandCodecs<BrokerKind> = {
       endpoints: command.endpoints ? { endpoints: command.endpoints.map(endpointToWire) } : null,
       rack: command.rack ?? null,
       removeRack: command.rack === null,
+      demotion: command.demotion ? demotionToWire(command.demotion) : null,
+      endDemotion: command.demotion === null || null,
       supportedFeatures: featuresToWire(command.supportedFeatures),
     }),
     fromWire: (body) => ({
@@ -52,6 +62,9 @@ export const brokerCommands: CommandCodecs<BrokerKind> = {
       ...identityFromWire(body),
       ...given('endpoints', body.endpoints && (body.endpoints.endpoints?.map(endpointFromWire) ?? [])),
       ...(body.removeRack === true ? { rack: null } : given('rack', body.rack)),
+      ...(body.endDemotion === true
+        ? { demotion: null }
+        : body.demotion && { demotion: demotionFromWire(body.demotion) }),
       ...given('supportedFeatures', featuresFromWire(body.supportedFeatures)),
     }),
   },

@@ -3,12 +3,13 @@ import {
   type BrokerStatus,
   type ConfiguredKind,
   type ConfigValues,
+  type Demotion,
   type LostRecords,
   type ResourceConfigs,
   type SupportedFeature,
   sortedMapOf,
 } from '@streambus/metadata';
-import { type EnumTable, enumTable, int32 } from './fields.ts';
+import { count, type EnumTable, enumTable, int32 } from './fields.ts';
 import type { metadata as wire } from './generated/wire.js';
 
 /** The numbers of `BrokerStatus`. */
@@ -52,6 +53,27 @@ export function endpointToWire({ listener, host, port }: BrokerEndpoint): wire.E
 
 export function endpointFromWire(endpoint: wire.Endpoint.$Properties): BrokerEndpoint {
   return { listener: endpoint.listener ?? '', host: endpoint.host ?? '', port: endpoint.port ?? 0 };
+}
+
+const stages = enumTable('stage of a demotion', ['demoted', 'recovering']);
+const symptoms = enumTable('symptom', ['disk', 'process', 'network', 'link', 'operator']);
+
+export function demotionToWire({ stage, symptom, peerId, sinceMs }: Demotion): wire.Demotion.$Properties {
+  return {
+    stage: stages.encode(stage),
+    symptom: symptoms.encode(symptom),
+    peerId: peerId === undefined ? null : int32(peerId, 'peer id'),
+    sinceMs: count(sinceMs, 'time of a demotion'),
+  };
+}
+
+export function demotionFromWire({ stage, symptom, peerId, sinceMs }: wire.Demotion.$Properties): Demotion {
+  return {
+    stage: stages.decode(stage ?? 0),
+    symptom: symptoms.decode(symptom ?? 0),
+    ...given('peerId', peerId),
+    sinceMs: sinceMs ?? 0,
+  };
 }
 
 export function featureToWire({ name, minLevel, maxLevel }: SupportedFeature): wire.SupportedFeature.$Properties {

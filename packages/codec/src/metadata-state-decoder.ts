@@ -14,6 +14,7 @@ import { metadata as wire } from './generated/wire.js';
 import {
   brokerStatuses,
   configsFromWire,
+  demotionFromWire,
   endpointFromWire,
   featureFromWire,
   lostRecords,
@@ -27,7 +28,7 @@ const formatWithFencedIsr = 1;
  * The formats of the metadata levels, from level 0. A new level gets a new format, so that versions that do not support
  * the level refuse the state.
  */
-const formatsOfLevels = [2, 3, 4, 5, 6, 7, 7, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16] as const;
+const formatsOfLevels = [2, 3, 4, 5, 6, 7, 7, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17] as const;
 const latestFormat = Math.max(...formatsOfLevels);
 
 /**
@@ -189,6 +190,7 @@ function brokerFromWire(broker: wire.Broker.$Properties): Broker {
     supportedFeatures: broker.supportedFeatures?.map(featureFromWire) ?? [],
     configs: configsFromWire(broker.configs ?? []),
     ...((broker.machine ?? undefined) !== undefined && { machine: broker.machine ?? 0 }),
+    ...(broker.demotion && { demotion: demotionFromWire(broker.demotion) }),
   };
 }
 

@@ -14,6 +14,7 @@ import { metadata as wire } from './generated/wire.js';
 import {
   brokerStatuses,
   configsToWire,
+  demotionToWire,
   endpointToWire,
   featureToWire,
   lostRecords,
@@ -138,6 +139,7 @@ function brokerToWire(broker: Broker): wire.Broker.$Properties {
     supportedFeatures: broker.supportedFeatures.map(featureToWire),
     configs: configsToWire(broker.configs),
     machine: broker.machine === undefined ? null : int32(broker.machine, 'machine'),
+    demotion: broker.demotion ? demotionToWire(broker.demotion) : null,
   };
 }
 

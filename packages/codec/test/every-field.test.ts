@@ -9,7 +9,7 @@ import {
   encodeMetadataState,
   hashMetadataState,
 } from '@streambus/codec';
-import { metadataFeature } from '@streambus/metadata';
+import { applyCommand, emptyState, metadataFeature, supportedFeatures } from '@streambus/metadata';
 import { describe, expect, it } from 'vitest';
 import { codeOf } from './code-of.ts';
 import { everyRule, fullState, refusal, samples } from './every-field.ts';
@@ -65,6 +65,25 @@ it.each(samples)(
     expect(digests).toHaveProperty(kind, digestOf(encodeMetadataCommand(command), encodeMetadataAnswer(answer)));
   },
 );
+
+it.each([
+  null,
+  { stage: 'recovering', symptom: 'link', peerId: 0, sinceMs: 2 ** 40 },
+  ...(['disk', 'process', 'network', 'operator'] as const).map(
+    (symptom) => ({ stage: 'demoted', symptom, sinceMs: 0 }) as const,
+  ),
+] as const)('the demotion %j is kept exactly, in a command and in a state', (demotion) => {
+  const command = { kind: 'updateBroker', brokerId: 1, incarnation: 'first', demotion } as const;
+  deepStrictEqual(decodeMetadataCommand(encodeMetadataCommand(command)), command);
+  const endpoints = [{ listener: 'A', host: 'one', port: 9092 }];
+  const commands = [
+    { kind: 'registerBroker', brokerId: 1, incarnation: 'first', endpoints, supportedFeatures },
+    { kind: 'setFeatureLevel', name: metadataFeature, level: 17 },
+    command,
+  ] as const;
+  const { state } = applyCommand(emptyState(), { kind: 'batch', commands });
+  deepStrictEqual(decodeMetadataState(encodeMetadataState(state)).brokers.get(1)?.demotion ?? null, demotion);
+});
 
 it('every field of a refusal is kept exactly', () => {
   expectExact(refusal, encodeMetadataAnswer, decodeMetadataAnswer);

@@ -108,7 +108,8 @@ const elections = (['elected', 'notNeeded', 'notAvailable', 'unknownPartition'] 
   outcome,
 }));
 
-type Fields<Value> = Required<Omit<Value, 'kind'>>;
+/** Demotions are tested apart, so that the digests of these values stay those of released formats. */
+type Fields<Value> = Required<Omit<Value, 'kind' | 'demotion'>>;
 
 const byKind: { [Kind in CommandKind]: [Fields<CommandOf<Kind>>, Fields<ResultOf<Kind>>] } = {
   registerBroker: [
@@ -244,7 +245,7 @@ const configsOf = (owner: string) =>
 
 export function fullState(rules: readonly AccessRule[] = [rule]): MetadataState {
   const brokers = (['active', 'draining', 'fenced', 'fenced', 'active', 'active'] as const).map(
-    (status, brokerId): Required<Broker> => ({
+    (status, brokerId): Fields<Broker> => ({
       ...description,
       brokerId,
       incarnation: `start ${brokerId}`,

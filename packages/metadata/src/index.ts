@@ -22,6 +22,7 @@ export { holdFeature, holdsLevel, isLevelHeld } from './features/level-hold.ts';
 export {
   conditionsFromLevel,
   delaysFromLevel,
+  demotionsFromLevel,
   highestLevelOf,
   jobFeaturesFromLevel,
   journalFromLevel,

@@ -50,6 +50,7 @@ it('features keep the levels with which they were released', () => {
     queuesFromLevel: 14,
     conditionsFromLevel: 15,
     jobFeaturesFromLevel: 16,
+    demotionsFromLevel: 17,
   });
   expect([11, 12].map((level) => maxSecurityEntries(atLevel(level)))).toEqual([20_000, 200_000]);
 });
@@ -64,6 +65,7 @@ it.each<[number, MetadataCommand, before: string, after?: string]>([
   [4, { kind: 'renewDelegationToken', tokenId: 'k', expiresMs: 1 }, 'INVALID_REQUEST', 'UNKNOWN_TOKEN'],
   [4, { kind: 'expireDelegationToken', tokenId: 'k' }, 'INVALID_REQUEST', 'UNKNOWN_TOKEN'],
   [11, resource('mirror'), 'INVALID_REQUEST'],
+  [17, { kind: 'updateBroker', ...identity(1), demotion: null }, 'INVALID_FEATURE'],
   [15, { ...resource('group'), expected: { a: '1' } }, 'applied', 'STALE_CONFIG'],
   [15, { ...configure('t', 'a', '1'), expected: { a: '1' } }, 'applied', 'STALE_CONFIG'],
 ])('a rule of the state machine changes exactly at level %i (case %#)', (level, command, before, after = 'applied') => {
@@ -77,6 +79,7 @@ it.each<[number, MetadataCommand]>([
   [9, { kind: 'changeAccessRules', add: [rule, { ...rule, resourceType: 'subject' }], remove: [] }],
   [9, { kind: 'changeAccessRules', add: [], remove: [{ ...rule, resourceType: 'registry' }] }],
   [11, resource('mirror')],
+  [17, { kind: 'updateBroker', ...identity(1), demotion: null }],
 ])('a command that older brokers cannot apply is proposed only from level %i on (case %#)', (level, command) => {
   expect(refusedSettings(atLevel(level - 1), command)?.message).toContain('when every broker');
   expect(refusedSettings(atLevel(level), command)).toBeUndefined();

@@ -43,6 +43,7 @@ export function createRoutes(kernel: Kernel, quorum: Quorum, host: ServiceHost):
       ...kernel.replicaHandlers,
       progressHandler(quorum.node) as PeerHandler,
       ...(kernel.disks === undefined ? [] : [kernel.disks.peerHandler as PeerHandler]),
+      ...(kernel.peerHealth === undefined ? [] : [kernel.peerHealth.peerHandler as PeerHandler]),
       ...transactionPeerHandlers(kernel),
       shareStatePeerHandler(kernel) as PeerHandler,
       kernel.groupHandover.peerHandler as PeerHandler,

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import type { PeerHandler } from '@streambus/broker-api';
-import { ControllerContact, PendingElections, quorumIdOf } from '@streambus/cluster';
+import { ControllerContact, OwnHealth, PeerHealth, PendingElections, quorumIdOf } from '@streambus/cluster';
 import { type Coordinators, startCoordinators } from '@streambus/coordination';
 import { createProducerIdAllocator, type ProducerIdBlockSource } from '@streambus/coordinator';
 import { type BrokerServices, ClientTelemetry, createBrokerAuthorizer, followLostBrokers } from '@streambus/handlers';
@@ -33,6 +33,9 @@ const clusterSpacing = 2 ** 19;
 /** Everything that request handlers and services work on. */
 export interface Kernel extends BrokerServices, Omit<ServiceKernel, keyof BrokerServices> {
   readonly replication: Replication;
+  /** Both are undefined for a single broker. */
+  readonly ownHealth: OwnHealth | undefined;
+  readonly peerHealth: PeerHealth | undefined;
   /** Handle requests from other brokers to withdraw failing replicas. */
   readonly replicaHandlers: readonly PeerHandler[];
 }
@@ -62,6 +65,7 @@ export async function startKernel(
     totalBytes: async () => disk.totalBytes?.(config.dataDir),
   };
   const disks: Kernel['disks'] = watchDisks(foundation, store, { dataDir, replicas: () => partitions.open() });
+  const ownHealth = quorum.transport && new OwnHealth(clock);
   const { partitions, withdrawals } = await startPartitions(
     config,
     {
@@ -71,6 +75,7 @@ export async function startKernel(
       topicConfigs,
       peers,
       ports: { ...ports, logger: loggers.replicas },
+      ownHealth,
       syncDurationMs: metrics.syncDurationMs,
       reserve: foundation.reserve,
       disks,
@@ -110,6 +115,8 @@ export async function startKernel(
     brokerConfigs,
     partitions,
     replication,
+    ownHealth,
+    peerHealth: ownHealth && new PeerHealth({ ...quorum, config: live.config, peers, own: ownHealth, clock }),
     replicaHandlers: withdrawals?.peerHandlers ?? [],
     peers,
     replicaPositions: createReplicaPositions({ nodeId: config.nodeId, store, partitions, peers, clock }),

@@ -1,5 +1,5 @@
 import { describeFullDisk, type PeerHandler, type PeerRpc } from '@streambus/broker-api';
-import type { BrokerSession, DataDirectory, Quorum } from '@streambus/cluster';
+import type { BrokerSession, DataDirectory, OwnHealth, Quorum } from '@streambus/cluster';
 import { reportLostReplicas } from '@streambus/cluster';
 import { createCompression } from '@streambus/kafka';
 import { createLogResources, type Journal, type LogResources } from '@streambus/log';
@@ -52,6 +52,7 @@ export interface PartitionsDependencies {
   readonly topicConfigs: Pick<TopicConfigs, 'settingsOf'>;
   readonly replication: Replication;
   readonly ports: Pick<BrokerPorts, 'clock' | 'compression' | 'disk' | 'logger' | 'random'>;
+  readonly ownHealth: Pick<OwnHealth, 'noteAppend' | 'noteWritten'> | undefined;
   readonly syncDurationMs: Pick<Histogram, 'observe'>;
   readonly reserve: Pick<SpaceReserve, 'release'> | undefined;
   readonly disks: Pick<ClusterDisks, 'admit' | 'mayRefuse' | 'monitor'> | undefined;
@@ -122,7 +123,9 @@ export async function startPartitions(
         ...replication.observer,
         onWriteFailure: onFailing,
         onDamage: (replica) => partitions.failures.checkDamage(replica),
+        onAppend: (partition, endOffset) => dependencies.ownHealth?.noteAppend(partition, endOffset),
         onSync(durationMs, bytes) {
+          dependencies.ownHealth?.noteWritten(bytes);
           syncDurationMs.observe(durationMs);
           disks?.monitor.noteWritten(bytes);
         },

@@ -24,6 +24,7 @@ import { servePeers } from './serve-peers.ts';
 import { listServices } from './services.ts';
 import { startKernel } from './start-kernel.ts';
 import { readNewest, waitUntilKnown } from './wait-until-known.ts';
+import { countingLoad, watchHealth } from './watch-health.ts';
 
 /** Starts the parts of a broker in order. Resolves when clients can use it. */
 export async function runStartSequence(foundation: Foundation, observer: BrokerObserver): Promise<Listeners> {
@@ -59,6 +60,7 @@ export async function runStartSequence(foundation: Foundation, observer: BrokerO
   const followerServer = servePeers({ ...kernel, peers }, [...routes.peers, consoleHandler], closers);
   kernel.replication.servedBy(followerServer);
   startController(foundation, quorum);
+  watchHealth(foundation, member, kernel);
   await host.start(closers);
   observer.onHost?.(host);
   leaveOnShutdown(foundation, member);
@@ -76,7 +78,9 @@ export async function runStartSequence(foundation: Foundation, observer: BrokerO
   await createAdministrator(foundation, store);
   listeners.attach({ kernel, sources, readiness, registry: host.handleOf(registry) });
   const { requestElements } = memoryBudgetsOf(config);
-  server.open(new RequestRouter(handlers, (api) => metrics.server.request(api), clock, requestElements));
+  server.open(
+    new RequestRouter(handlers, (api) => countingLoad(metrics.server.request(api), kernel), clock, requestElements),
+  );
   await waitUntilKnown({ nodeId: config.nodeId, store, calls: listeners.calls, clock }, stopping);
   listeners.admin?.open();
   return listeners;

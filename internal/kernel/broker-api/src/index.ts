@@ -14,6 +14,7 @@ export { describeBackup } from './apis/describe-backup.ts';
 export { describeBalance } from './apis/describe-balance.ts';
 export { describeBudgets } from './apis/describe-budgets.ts';
 export { type DiskReport, describeDisks, diskRequestsFromLevel, exchangeDisks } from './apis/describe-disks.ts';
+export { describeHealth, type HealthReport, type ReportedProblem } from './apis/describe-health.ts';
 export { describeKnownBrokers } from './apis/describe-known-brokers.ts';
 export { describeLags } from './apis/describe-lags.ts';
 export { describeLoad } from './apis/describe-load.ts';
@@ -39,6 +40,7 @@ export {
   writeMirrorSettings,
 } from './apis/manage-mirrors.ts';
 export { manageUpgrade } from './apis/manage-upgrade.ts';
+export { probeHealth } from './apis/probe-health.ts';
 export { readClock } from './apis/read-clock.ts';
 export { readSchemas } from './apis/read-schemas.ts';
 export { readSurvivingRecords } from './apis/read-surviving-records.ts';
@@ -56,6 +58,7 @@ export {
   resumeFactor,
 } from './disk-messages.ts';
 export { BrokerError, type BrokerErrorCode, brokerErrorCodes } from './errors.ts';
+export { type BrokerProblem, explains, isDemotion, mergeHealthReports } from './health-reports.ts';
 export { type BrokerListeners, compareListeners, type ListenerDifference, refuseListeners } from './listeners.ts';
 export { type BrokerNearMiss, collectNearMisses, describeNearMiss, nearMissesKey } from './near-misses.ts';
 export { callPeer, commonVersion, dispatchToPeerHandlers, type PeerHandler } from './rpc/peer-handlers.ts';

@@ -1466,6 +1466,12 @@ export namespace metadata {
         /** UpdateBroker supportedFeatures. */
         supportedFeatures?: (metadata.SupportedFeatures.$Properties|null);
 
+        /** UpdateBroker demotion. */
+        demotion?: (metadata.Demotion.$Properties|null);
+
+        /** UpdateBroker endDemotion. */
+        endDemotion: boolean;
+
         /**
          * Encodes the specified UpdateBroker message. Does not implicitly {@link metadata.UpdateBroker.verify|verify} messages.
          * @param message UpdateBroker message or plain object to encode
@@ -1508,12 +1514,122 @@ export namespace metadata {
             /** UpdateBroker supportedFeatures */
             supportedFeatures?: (metadata.SupportedFeatures.$Properties|null);
 
+            /** UpdateBroker demotion */
+            demotion?: (metadata.Demotion.$Properties|null);
+
+            /** UpdateBroker endDemotion */
+            endDemotion?: (boolean|null);
+
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
         }
 
         /** Shape of an UpdateBroker. */
         type $Shape = metadata.UpdateBroker.$Properties;
+    }
+
+    /** DemotionStage enum. */
+    enum DemotionStage {
+
+        /** DEMOTION_STAGE_DEMOTED value */
+        DEMOTION_STAGE_DEMOTED = 0,
+
+        /** DEMOTION_STAGE_RECOVERING value */
+        DEMOTION_STAGE_RECOVERING = 1
+    }
+
+    /** Symptom enum. */
+    enum Symptom {
+
+        /** SYMPTOM_DISK value */
+        SYMPTOM_DISK = 0,
+
+        /** SYMPTOM_PROCESS value */
+        SYMPTOM_PROCESS = 1,
+
+        /** SYMPTOM_NETWORK value */
+        SYMPTOM_NETWORK = 2,
+
+        /** SYMPTOM_LINK value */
+        SYMPTOM_LINK = 3,
+
+        /** SYMPTOM_OPERATOR value */
+        SYMPTOM_OPERATOR = 4
+    }
+
+    /**
+     * Properties of a Demotion.
+     * @deprecated Use metadata.Demotion.$Properties instead.
+     */
+    interface IDemotion extends metadata.Demotion.$Properties {
+    }
+
+    /** Represents a Demotion. */
+    class Demotion {
+
+        /**
+         * Constructs a new Demotion.
+         * @param [properties] Properties to set
+         */
+        constructor(properties?: metadata.Demotion.$Properties);
+
+        /** Unknown fields preserved while decoding when enabled */
+        $unknowns?: Uint8Array[];
+
+        /** Demotion stage. */
+        stage: metadata.DemotionStage;
+
+        /** Demotion symptom. */
+        symptom: metadata.Symptom;
+
+        /** Demotion peerId. */
+        peerId?: (number|null);
+
+        /** Demotion sinceMs. */
+        sinceMs: number;
+
+        /**
+         * Encodes the specified Demotion message. Does not implicitly {@link metadata.Demotion.verify|verify} messages.
+         * @param message Demotion message or plain object to encode
+         * @param [writer] Writer to encode to
+         * @returns Writer
+         */
+        static encode(message: metadata.Demotion.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+        /**
+         * Decodes a Demotion message from the specified reader or buffer.
+         * @param reader Reader or buffer to decode from
+         * @param [length] Message length if known beforehand
+         * @returns {metadata.Demotion & metadata.Demotion.$Shape} Demotion
+         * @throws {Error} If the payload is not a reader or valid buffer
+         * @throws {$protobuf.util.ProtocolError} If required fields are missing
+         */
+        static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): metadata.Demotion & metadata.Demotion.$Shape;
+    }
+
+    namespace Demotion {
+
+        /** Properties of a Demotion. */
+        interface $Properties {
+
+            /** Demotion stage */
+            stage?: (metadata.DemotionStage|null);
+
+            /** Demotion symptom */
+            symptom?: (metadata.Symptom|null);
+
+            /** Demotion peerId */
+            peerId?: (number|null);
+
+            /** Demotion sinceMs */
+            sinceMs?: (number|null);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+        }
+
+        /** Shape of a Demotion. */
+        type $Shape = metadata.Demotion.$Properties;
     }
 
     /**
@@ -5625,6 +5741,9 @@ export namespace metadata {
         /** Broker machine. */
         machine?: (number|null);
 
+        /** Broker demotion. */
+        demotion?: (metadata.Demotion.$Properties|null);
+
         /**
          * Encodes the specified Broker message. Does not implicitly {@link metadata.Broker.verify|verify} messages.
          * @param message Broker message or plain object to encode
@@ -5675,6 +5794,9 @@ export namespace metadata {
 
             /** Broker machine */
             machine?: (number|null);
+
+            /** Broker demotion */
+            demotion?: (metadata.Demotion.$Properties|null);
 
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];

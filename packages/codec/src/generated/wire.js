@@ -2214,6 +2214,10 @@ export const metadata = /* @__PURE__ */ (() => {
 
         UpdateBroker.prototype.supportedFeatures = null;
 
+        UpdateBroker.prototype.demotion = null;
+
+        UpdateBroker.prototype.endDemotion = false;
+
         UpdateBroker.encode = function (message, writer, _depth) {
             if (!writer)
                 writer = $Writer.create();
@@ -2233,6 +2237,10 @@ export const metadata = /* @__PURE__ */ (() => {
                 writer.uint32(/* id 5, wireType 0 =*/40).bool(message.removeRack);
             if (message.supportedFeatures != null)
                 $root.metadata.SupportedFeatures.encode(message.supportedFeatures, writer.uint32(/* id 6, wireType 2 =*/50).fork(), _depth + 1).ldelim();
+            if (message.demotion != null)
+                $root.metadata.Demotion.encode(message.demotion, writer.uint32(/* id 7, wireType 2 =*/58).fork(), _depth + 1).ldelim();
+            if (message.endDemotion != null && message.endDemotion !== false)
+                writer.uint32(/* id 8, wireType 0 =*/64).bool(message.endDemotion);
             if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                 for (let i = 0; i < message.$unknowns.length; ++i)
                     writer.raw(message.$unknowns[i]);
@@ -2311,6 +2319,21 @@ export const metadata = /* @__PURE__ */ (() => {
                         message.supportedFeatures = $root.metadata.SupportedFeatures.decode(reader, reader.size(), $undefined, _depth + 1, message.supportedFeatures);
                         continue;
                     }
+                case 7: {
+                        if (wireType !== 2)
+                            break;
+                        message.demotion = $root.metadata.Demotion.decode(reader, reader.size(), $undefined, _depth + 1, message.demotion);
+                        continue;
+                    }
+                case 8: {
+                        if (wireType !== 0)
+                            break;
+                        if (value = reader.bool())
+                            message.endDemotion = value;
+                        else
+                            delete message.endDemotion;
+                        continue;
+                    }
                 }
                 reader.skipType(wireType, _depth, tag);
                 if (!reader.discardUnknown) {
@@ -2329,6 +2352,141 @@ export const metadata = /* @__PURE__ */ (() => {
         };
 
         return UpdateBroker;
+    })();
+
+    metadata.DemotionStage = (function() {
+        const valuesById = $Object.create(null), values = $Object.create(valuesById);
+        values[valuesById[0] = "DEMOTION_STAGE_DEMOTED"] = 0;
+        values[valuesById[1] = "DEMOTION_STAGE_RECOVERING"] = 1;
+        return values;
+    })();
+
+    metadata.Symptom = (function() {
+        const valuesById = $Object.create(null), values = $Object.create(valuesById);
+        values[valuesById[0] = "SYMPTOM_DISK"] = 0;
+        values[valuesById[1] = "SYMPTOM_PROCESS"] = 1;
+        values[valuesById[2] = "SYMPTOM_NETWORK"] = 2;
+        values[valuesById[3] = "SYMPTOM_LINK"] = 3;
+        values[valuesById[4] = "SYMPTOM_OPERATOR"] = 4;
+        return values;
+    })();
+
+    metadata.Demotion = (function() {
+
+        const Demotion = function (properties) {
+            if (properties)
+                for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                    if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                        this[keys[i]] = properties[keys[i]];
+        };
+
+        Demotion.prototype.stage = 0;
+
+        Demotion.prototype.symptom = 0;
+
+        Demotion.prototype.peerId = null;
+
+        Demotion.prototype.sinceMs = 0;
+
+        Demotion.encode = function (message, writer, _depth) {
+            if (!writer)
+                writer = $Writer.create();
+            if (_depth === $undefined)
+                _depth = 0;
+            if (_depth > $util.recursionLimit)
+                throw $Error("max depth exceeded");
+            if (message.stage != null && message.stage !== 0)
+                writer.uint32(/* id 1, wireType 0 =*/8).int32(message.stage);
+            if (message.symptom != null && message.symptom !== 0)
+                writer.uint32(/* id 2, wireType 0 =*/16).int32(message.symptom);
+            if (message.peerId != null)
+                writer.uint32(/* id 3, wireType 0 =*/24).int32(message.peerId);
+            if (message.sinceMs != null && (typeof message.sinceMs === "object" ? message.sinceMs.low || message.sinceMs.high : message.sinceMs !== 0))
+                writer.uint32(/* id 4, wireType 0 =*/32).uint64(message.sinceMs);
+            if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                for (let i = 0; i < message.$unknowns.length; ++i)
+                    writer.raw(message.$unknowns[i]);
+            return writer;
+        };
+
+        Demotion.decode = function (reader, length, _end, _depth, _target) {
+            if (!(reader instanceof $Reader))
+                reader = $Reader.create(reader);
+            if (_depth === $undefined)
+                _depth = 0;
+            if (_depth > $Reader.recursionLimit)
+                throw $Error("max depth exceeded");
+            let end, message, value;
+            if (length === $undefined)
+                end = reader.len;
+            else {
+                end = reader.pos + length;
+                if (end > reader.len)
+                    throw $RangeError("index out of range");
+                length = reader.len;
+                reader.len = end;
+            }
+            message = _target || new $root.metadata.Demotion();
+            while (reader.pos < end) {
+                let start = reader.pos;
+                let tag = reader.tag();
+                if (tag === _end) {
+                    _end = $undefined;
+                    break;
+                }
+                let wireType = tag & 7;
+                switch (tag >>>= 3) {
+                case 1: {
+                        if (wireType !== 0)
+                            break;
+                        if (value = reader.int32())
+                            message.stage = value;
+                        else
+                            delete message.stage;
+                        continue;
+                    }
+                case 2: {
+                        if (wireType !== 0)
+                            break;
+                        if (value = reader.int32())
+                            message.symptom = value;
+                        else
+                            delete message.symptom;
+                        continue;
+                    }
+                case 3: {
+                        if (wireType !== 0)
+                            break;
+                        message.peerId = reader.int32();
+                        continue;
+                    }
+                case 4: {
+                        if (wireType !== 0)
+                            break;
+                        if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                            message.sinceMs = value;
+                        else
+                            delete message.sinceMs;
+                        continue;
+                    }
+                }
+                reader.skipType(wireType, _depth, tag);
+                if (!reader.discardUnknown) {
+                    $util.makeProp(message, "$unknowns", false);
+                    (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                }
+            }
+            if (length !== $undefined) {
+                if (reader.pos !== end)
+                    throw $RangeError("index out of range");
+                reader.len = length;
+            }
+            if (_end !== $undefined)
+                throw $Error("missing end group");
+            return message;
+        };
+
+        return Demotion;
     })();
 
     metadata.BrokerIdentity = (function() {
@@ -8340,6 +8498,8 @@ export const metadata = /* @__PURE__ */ (() => {
 
         Broker.prototype.machine = null;
 
+        Broker.prototype.demotion = null;
+
         Broker.encode = function (message, writer, _depth) {
             if (!writer)
                 writer = $Writer.create();
@@ -8368,6 +8528,8 @@ export const metadata = /* @__PURE__ */ (() => {
                     $root.metadata.ConfigEntry.encode(message.configs[i], writer.uint32(/* id 8, wireType 2 =*/66).fork(), _depth + 1).ldelim();
             if (message.machine != null)
                 writer.uint32(/* id 9, wireType 0 =*/72).int32(message.machine);
+            if (message.demotion != null)
+                $root.metadata.Demotion.encode(message.demotion, writer.uint32(/* id 10, wireType 2 =*/82).fork(), _depth + 1).ldelim();
             if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                 for (let i = 0; i < message.$unknowns.length; ++i)
                     writer.raw(message.$unknowns[i]);
@@ -8471,6 +8633,12 @@ export const metadata = /* @__PURE__ */ (() => {
                         if (wireType !== 0)
                             break;
                         message.machine = reader.int32();
+                        continue;
+                    }
+                case 10: {
+                        if (wireType !== 2)
+                            break;
+                        message.demotion = $root.metadata.Demotion.decode(reader, reader.size(), $undefined, _depth + 1, message.demotion);
                         continue;
                     }
                 }

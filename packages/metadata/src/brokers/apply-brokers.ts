@@ -10,12 +10,13 @@ import type { BrokerStatusResult, PlainResult, RegisterBrokerResult } from '../c
 import { MetadataError, quoted } from '../errors/errors.ts';
 import { isLevel, metadataFeature, metadataLevel, supportsLevel } from '../features/metadata-level.ts';
 import { type ElectionRules, electionRules } from '../partitions/election-rules.ts';
-import { electLeader, firstActive, type Lack, ledBy, type WantedPartition } from '../partitions/elections.ts';
+import { bestActive, electLeader, type Lack, ledBy, type WantedPartition } from '../partitions/elections.ts';
 import { type Brokers, only } from '../partitions/partition-transitions.ts';
 import type { Draft } from '../state/draft.ts';
 import { machineOf } from '../state/machines.ts';
 import { withoutLeader, withReplicaOn } from '../state/partition-filters.ts';
 import type { Broker, BrokerEndpoint, BrokerStatus, Partition, SupportedFeature } from '../state/state.ts';
+import { endDemotionsBeside, setDemotion } from './demotions.ts';
 
 export function registerBroker(draft: Draft, command: RegisterBrokerCommand): RegisterBrokerResult {
   const { brokerId, incarnation } = command;
@@ -42,6 +43,7 @@ export function registerBroker(draft: Draft, command: RegisterBrokerCommand): Re
     ...(command.machine !== undefined && { machine: command.machine }),
     supportedFeatures: checkedFeatures(draft, command.supportedFeatures ?? []),
     configs: known?.configs ?? new Map(),
+    ...(isSameProcess && known.machine === command.machine && known.demotion && { demotion: known.demotion }),
   };
   draft.putBroker(broker);
   return { kind: 'registerBroker', epoch: broker.epoch, status: broker.status };
@@ -57,6 +59,7 @@ export function updateBroker(draft: Draft, command: UpdateBrokerCommand): PlainR
     supportedFeatures:
       supportedFeatures === undefined ? broker.supportedFeatures : checkedFeatures(draft, supportedFeatures),
   });
+  if (command.demotion !== undefined) setDemotion(draft, draft.requireBroker(broker.brokerId), command.demotion);
   return { kind: 'updateBroker' };
 }
 
@@ -128,6 +131,7 @@ function changeStatus(
     };
     draft.changePartitions(topic, changed, concerned);
   }
+  if (status === 'fenced') endDemotionsBeside(draft, broker);
   return { movedLeaderCount, leaderlessCount };
 }
 
@@ -157,7 +161,7 @@ function withBrokerStatus(rules: ElectionRules, partition: Partition, change: St
     case 'active':
       return leader === undefined ? electLeader(brokers, rules, partition, {}) : partition;
     case 'draining': {
-      const next = leader === brokerId ? firstActive(brokers, isr) : undefined;
+      const next = leader === brokerId ? bestActive(brokers, isr) : undefined;
       return next === undefined ? partition : ledBy(partition, next);
     }
   }

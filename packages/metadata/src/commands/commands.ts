@@ -1,6 +1,7 @@
 import type {
   BrokerEndpoint,
   ConfiguredKind,
+  Demotion,
   LeaderEpoch,
   LostRecords,
   PartitionEpoch,
@@ -48,6 +49,11 @@ export interface UpdateBrokerCommand {
   readonly endpoints?: readonly BrokerEndpoint[];
   /** `null` removes the rack. */
   readonly rack?: string | null;
+  /**
+   * Demotes the broker and moves its leaderships; `null` ends that. It needs metadata level 17, and is refused while a
+   * broker of another machine is demoted, or is fenced and has replicas.
+   */
+  readonly demotion?: Demotion | null;
   readonly supportedFeatures?: readonly SupportedFeature[];
 }
 

@@ -28,11 +28,12 @@ import type { Broker, MetadataState, SupportedFeature } from '../state/state.ts'
  * - 14: job queues. The state of share groups contains backoffs and the records that were held in a crash.
  * - 15: changes of settings can be conditional, and mirrors can read their credentials from files.
  * - 16: the logs of queues contain completed jobs, progress and holds, and schedules have headers.
+ * - 17: brokers can be demoted ({@link Broker.demotion}).
  */
 export const metadataFeature = 'streambus.metadata';
 
 /** The highest metadata level that this version supports. */
-export const latestMetadataLevel = 16;
+export const latestMetadataLevel = 17;
 
 /** The first metadata level with transactions. */
 export const transactionsFromLevel = 5;
@@ -77,6 +78,9 @@ export const conditionsFromLevel = 15;
 
 /** The first metadata level with completed jobs, progress, keys, priorities and holds in queues. */
 export const jobFeaturesFromLevel = 16;
+
+/** The first metadata level at which brokers can be demoted. */
+export const demotionsFromLevel = 17;
 
 /** The {@link RegisterBrokerCommand.supportedFeatures} of this version. */
 export const supportedFeatures: readonly SupportedFeature[] = [

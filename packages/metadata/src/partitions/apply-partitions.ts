@@ -24,7 +24,7 @@ import {
   uncleanlyLedBy,
   type WantedPartition,
 } from './elections.ts';
-import { isActive, noBrokers, only } from './partition-transitions.ts';
+import { isActive, isFitToLead, noBrokers, only } from './partition-transitions.ts';
 import {
   canFinishReassignment,
   isBeingReassigned,
@@ -104,7 +104,7 @@ function electPreferredLeader(draft: Draft, { name, partition: index }: TopicPar
   if (partition === undefined) return { name, partition: index, outcome: 'unknownPartition' };
   const preferred = partition.replicas[0];
   if (preferred === partition.leader) return { name, partition: index, outcome: 'notNeeded' };
-  if (preferred === undefined || !isActive(draft.brokers, preferred) || !partition.isr.includes(preferred)) {
+  if (preferred === undefined || !isFitToLead(draft.brokers, preferred) || !partition.isr.includes(preferred)) {
     return { name, partition: index, outcome: 'notAvailable' };
   }
   draft.putPartition(name, index, ledBy(partition, preferred));

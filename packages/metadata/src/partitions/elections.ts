@@ -10,7 +10,7 @@ import {
   type Topic,
 } from '../state/state.ts';
 import { type ElectionRules, electionRules, requiredInsync } from './election-rules.ts';
-import { type Brokers, isActive, isFenced, noBrokers, only, withFields } from './partition-transitions.ts';
+import { type Brokers, isActive, isFenced, isFitToLead, noBrokers, only, withFields } from './partition-transitions.ts';
 
 /** The records that the data directory of a restarted broker may lack: none, the latest ones, or all. */
 export type Lack = 'nothing' | LostRecords;
@@ -35,7 +35,7 @@ export interface WantedPartition
  * differs.
  *
  * The leader is the first of these that exists: the requested one if it is in the ISR; the first active member of the
- * ISR, in the order of the replicas; a draining member of the ISR; an eligible replica, which becomes the ISR
+ * ISR, in the order of the replicas and a demoted one last; a draining member of the ISR; an eligible replica, which becomes the ISR
  * (KIP-966); the first active replica if the rules allow unclean elections, which becomes the ISR, and no replica is
  * eligible any more.
  */
@@ -214,7 +214,11 @@ function withSoleInSyncReplica(
 }
 
 function firstLive(brokers: Brokers, brokerIds: readonly number[]): number | undefined {
-  return firstActive(brokers, brokerIds) ?? brokerIds.find((brokerId) => !isFenced(brokers, brokerId));
+  return bestActive(brokers, brokerIds) ?? brokerIds.find((brokerId) => !isFenced(brokers, brokerId));
+}
+
+export function bestActive(brokers: Brokers, brokerIds: readonly number[]): number | undefined {
+  return brokerIds.find((brokerId) => isFitToLead(brokers, brokerId)) ?? firstActive(brokers, brokerIds);
 }
 
 export function firstActive(brokers: Brokers, brokerIds: readonly number[]): number | undefined {

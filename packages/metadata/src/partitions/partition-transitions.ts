@@ -20,10 +20,10 @@ export function only(brokerIds: readonly number[], isKept: (brokerId: number) =>
   return kept.length === 0 ? noBrokers : kept.slice();
 }
 
-/** A new partition: every active replica is in sync, and the first of them is the leader. */
+/** A new partition: every active replica is in sync, and the first that is not demoted is the leader. */
 export function newPartition(brokers: Brokers, replicas: readonly number[]): Partition {
   const isr = only(replicas, (brokerId) => isActive(brokers, brokerId));
-  const leader = isr[0];
+  const leader = isr.find((brokerId) => isFitToLead(brokers, brokerId)) ?? isr[0];
   assert(leader !== undefined, () => `partition on ${replicas.join(', ')} is created with a live replica`);
   return {
     replicas,
@@ -72,6 +72,12 @@ export function withFields(partition: Partition, fields: PartitionFields, mustFe
 /** Whether a broker can get leaderships and replicas. */
 export function isActive(brokers: Brokers, brokerId: number): boolean {
   return brokers.get(brokerId)?.status === 'active';
+}
+
+/** Whether a broker is active and not demoted. */
+export function isFitToLead(brokers: Brokers, brokerId: number): boolean {
+  const broker = brokers.get(brokerId);
+  return broker?.status === 'active' && broker.demotion === undefined;
 }
 
 /** Whether a broker is fenced or not registered. */

@@ -1,6 +1,12 @@
 import { assert } from '@streambus/runtime';
 import { MetadataError } from '../errors/errors.ts';
-import { metadataLevel, mirrorsFromLevel, remoteStorageFromLevel, supportsLevel } from '../features/metadata-level.ts';
+import {
+  demotionsFromLevel,
+  metadataLevel,
+  mirrorsFromLevel,
+  remoteStorageFromLevel,
+  supportsLevel,
+} from '../features/metadata-level.ts';
 import { minInsyncReplicas } from '../partitions/election-rules.ts';
 import { isFenced } from '../partitions/partition-transitions.ts';
 import { targetReplicas } from '../partitions/reassignment.ts';
@@ -14,7 +20,7 @@ import {
 import { securityFromLevel } from '../security/security-limits.ts';
 import { requireStorable } from '../settings/config-changes.ts';
 import { contentOf, countLoads } from '../state/content.ts';
-import { onOneMachine } from '../state/machines.ts';
+import { machineCount, onOneMachine } from '../state/machines.ts';
 import { sameList } from '../state/partition-fields.ts';
 import { accessRuleKey, quotaEntityKey, type SecurityEntries } from '../state/security.ts';
 import type { Broker, ConfigValues, MetadataState, Partition, Topic } from '../state/state.ts';
@@ -108,6 +114,9 @@ export function securityViolation(
 }
 
 function brokersViolation(state: MetadataState): string | undefined {
+  const demoted = [...state.brokers.values()].filter(({ demotion }) => demotion !== undefined);
+  if (machineCount(demoted) > (metadataLevel(state) < demotionsFromLevel ? 0 : 1))
+    return `20: brokers ${demoted.map(({ brokerId }) => brokerId)} are demoted`;
   return firstOf(state.brokers, ([brokerId, broker]) => brokerViolation(state, brokerId, broker));
 }
 

@@ -1,3 +1,4 @@
+import { requireDemotions } from '../brokers/demotions.ts';
 import type { ConfigChange, MetadataCommand, SingleCommand } from '../commands/commands.ts';
 import { withPlainSettings } from '../commands/plain-settings.ts';
 import type { CommandAnswer, Refusal } from '../commands/results.ts';
@@ -75,6 +76,10 @@ function checkSettings(state: MetadataState, command: SingleCommand): void {
       checkChanges(level, 'broker', broker?.configs ?? state.clusterConfigs, command);
       return;
     }
+    case 'updateBroker':
+      // Older versions would ignore the field.
+      if (command.demotion !== undefined) requireDemotions(state);
+      return;
     case 'configureResource':
       // Older versions cannot decode the command.
       requireResourceConfigs(level, command.resource);

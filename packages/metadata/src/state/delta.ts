@@ -226,10 +226,15 @@ function sameBroker(one: Broker, other: Broker): boolean {
     one.status === other.status &&
     one.rack === other.rack &&
     one.machine === other.machine &&
+    demotionText(one) === demotionText(other) &&
     sameEntries(one.configs, other.configs) &&
     sameList(one.endpoints.map(endpointText), other.endpoints.map(endpointText)) &&
     sameList(one.supportedFeatures.map(featureText), other.supportedFeatures.map(featureText))
   );
+}
+
+function demotionText({ demotion }: Broker): string {
+  return JSON.stringify([demotion?.stage, demotion?.symptom, demotion?.peerId, demotion?.sinceMs]);
 }
 
 function endpointText({ listener, host, port }: BrokerEndpoint): string {

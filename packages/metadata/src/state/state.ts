@@ -65,6 +65,18 @@ export type ConfiguredKind = 'group' | 'clientMetrics' | 'mirror';
  */
 export type ResourceConfigs = Readonly<Record<ConfiguredKind, SortedMap<string, ConfigValues>>>;
 
+/** Marks a running broker that slows the others down. It leads only partitions that no other active broker can lead. */
+export interface Demotion {
+  /** A `demoted` broker is also left out of each ISR that is large enough without it. A `recovering` one is not. */
+  readonly stage: 'demoted' | 'recovering';
+  /** The slow part: its disk, its process, all of its links or one of them; or `operator`, if it was ordered. */
+  readonly symptom: 'disk' | 'process' | 'network' | 'link' | 'operator';
+  /** The broker at the other end of the link. */
+  readonly peerId?: number;
+  /** Unix time in milliseconds. */
+  readonly sinceMs: number;
+}
+
 /** A registered broker. */
 export interface Broker {
   /** 0 to 2^31-1. */
@@ -83,6 +95,8 @@ export interface Broker {
    * partition has at most one replica on them. Absent below metadata level 3.
    */
   readonly machine?: number | undefined;
+  /** Ends when the broker restarts, or when a broker with replicas is fenced on another machine. */
+  readonly demotion?: Demotion | undefined;
   /** By name. */
   readonly supportedFeatures: readonly SupportedFeature[];
   /** This broker's dynamic settings. */
@@ -211,6 +225,7 @@ export interface MetadataContent extends Partial<SecurityState> {
  * 17. The target replicas of a partition are on different machines; below metadata level 3 each broker has its own.
  * 18. Every entry of {@link SecurityState} is valid, and its key is made of it. Below metadata level 4 there is none.
  * 19. The start offset of a partition is an integer from 0 to 2^53-1. Below metadata level 12 there is none.
+ * 20. All demoted brokers are on one machine. Below metadata level 17 there is none.
  */
 export interface MetadataState extends SecurityState {
   readonly version: MetadataVersion;

@@ -19,7 +19,7 @@ const optionalFields: { readonly [Kind in CommandKind]?: { readonly [Name in key
     previousIncarnation: unchecked,
     mayHaveLostTail: unchecked,
   },
-  updateBroker: { endpoints: unchecked, rack: unchecked, supportedFeatures: unchecked },
+  updateBroker: { demotion: unchecked, endpoints: unchecked, rack: unchecked, supportedFeatures: unchecked },
   createTopic: { configs: unchecked },
   deleteTopic: { topicId: unchecked },
   configureTopic: { replace, expected: unchecked },

@@ -223,6 +223,7 @@ export class Appender {
     stampBatch(bytes, { firstOffset, leaderEpoch, logAppendTimeMs: appendedMs, maxTimestampMs });
     try {
       log.append({ chunks: [bytes], firstOffset, nextOffset: endOffset, maxTimestampMs });
+      this.#parts.onAppend?.(endOffset);
     } catch (thrown) {
       if (!(thrown instanceof LogError)) throw thrown;
       const refusal = refused('KAFKA_STORAGE_ERROR', thrown.message);

@@ -11,6 +11,8 @@ export interface WriteRejection {
 }
 
 export interface WriteGateDependencies {
+  /** Called for each batch that the log accepts. */
+  readonly onAppend?: (endOffset: number) => void;
   /** Topic and partition, for messages. */
   readonly name: string;
   readonly log: Log;

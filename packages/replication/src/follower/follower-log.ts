@@ -189,6 +189,7 @@ export class FollowerLog {
       );
       try {
         log.append({ chunks: [bytes], firstOffset, nextOffset: endOffset, maxTimestampMs });
+        this.#parts.onAppend?.(endOffset);
       } catch (thrown) {
         if (!(thrown instanceof LogError)) throw thrown;
         // The remaining batches are fetched again.

@@ -507,3 +507,36 @@ it.each([{ isr: [1, 1] }, { isr: [1, 9] }])('the ISR $isr has only one copy, and
   const state = leader({ isr });
   expect([state.isEnoughInSync, state.advanced(110, 110, 1)]).toEqual([false, []]);
 });
+
+describe('a demoted follower', () => {
+  const demoted = (...ids: number[]): Partial<LeaderStateSeed> => ({
+    brokers: { find: (id) => ({ ...(brokers.get(id) as RegisteredBroker), isDemoted: ids.includes(id) }) },
+  });
+
+  it('is waited for until the metadata has removed it, and is not added back', () => {
+    const state = leader({}, demoted(3));
+    state.advanced(110, 110, 1);
+    const proposal = proposalIn(state.tick(1));
+    expect(proposal.leaving).toEqual([3]);
+    expect(fetched(state, 2, 110)).toEqual([]);
+    expect(state.onResponse(proposal, { kind: 'accepted', partitionEpoch: 21, isr: [1, 2] }, 1)).toEqual([raised(110)]);
+    expect(fetched(state, 3, 110)).toEqual([]);
+  });
+
+  it.each([
+    { isr: [1, 2, 3], minInsyncReplicas: 3 },
+    { isr: [1, 3], minInsyncReplicas: 2 },
+    { isr: [1, 3], minInsyncReplicas: 1 },
+  ])('stays in, or returns to, the ISR $isr with a minimum of $minInsyncReplicas', (needed) => {
+    expect(leader(needed, demoted(3)).tick(1)).toEqual([]);
+    const without = leader({ ...needed, isr: needed.isr.slice(0, -1) }, demoted(3));
+    expect(proposalIn(fetched(without, 3, 100)).entering).toEqual([3]);
+  });
+
+  it('stays if another follower leaves in the same change', () => {
+    expect(proposalIn(leader({}, demoted(2, 3)).tick(1)).leaving).toEqual([2]);
+    const state = leader({}, demoted(3));
+    fetched(state, 3, 100);
+    expect(proposalIn(state.tick(2000)).leaving).toEqual([2]);
+  });
+});

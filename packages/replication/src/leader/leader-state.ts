@@ -182,7 +182,7 @@ export class LeaderState {
     return joined(this.#maybeRaiseHighWatermark(), this.#maybeExpand(nowMs));
   }
 
-  /** Removes followers that no longer keep up from the ISR, and repeats failed proposals. */
+  /** Removes followers that are demoted or no longer keep up from the ISR, and repeats failed proposals. */
   tick(nowMs: number): readonly LeaderEffect[] {
     this.#awaitedInEpoch = -1;
     const awaiting = this.#maybeRaiseHighWatermark();
@@ -283,6 +283,7 @@ export class LeaderState {
     if (endOffset < Math.max(this.#highWatermark, this.#seed.epochStartOffset)) return false;
     if (this.#isr.committed.includes(brokerId)) return false;
     const registered = this.#seed.brokers.find(brokerId);
+    if (registered?.isDemoted === true && this.#isr.committed.length >= this.#minWithoutDemoted) return false;
     return registered?.isActive === true && registered.brokerEpoch === brokerEpoch;
   }
 
@@ -292,12 +293,22 @@ export class LeaderState {
       const progress = this.#followers[this.#indexOf(brokerId)];
       return progress !== undefined && !keepsUp(progress, this.#readableEndOffset, nowMs, this.#seed.lagTimeMaxMs);
     });
+    for (const { brokerId } of this.#followers) {
+      if (this.#isr.committed.length - leaving.length <= this.#minWithoutDemoted) break;
+      const stays = this.isInSync(brokerId) && !leaving.includes(brokerId);
+      if (stays && this.#seed.brokers.find(brokerId)?.isDemoted === true) leaving.push(brokerId);
+    }
     if (leaving.length === 0) return none;
     return this.#propose(
       (brokerId) => this.#isr.committed.includes(brokerId) && !leaving.includes(brokerId),
       [],
       leaving,
     );
+  }
+
+  /** Speed is never bought with the last second copy, even where `min.insync.replicas` is 1. */
+  get #minWithoutDemoted(): number {
+    return Math.max(2, this.registration.minInsyncReplicas);
   }
 
   #mayPropose(nowMs: number): boolean {

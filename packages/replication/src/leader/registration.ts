@@ -60,6 +60,11 @@ export interface RegisteredBroker {
   readonly incarnation: string;
   /** Whether the broker is neither fenced nor shutting down, and may be added to an ISR. */
   readonly isActive: boolean;
+  /**
+   * Whether the broker is slow. Leaders keep it out of the ISR as long as `minInsyncReplicas` others, and at least two,
+   * are in it. Call {@link Partition.checkReplicas} after a change. Default false.
+   */
+  readonly isDemoted?: boolean;
 }
 
 /** The current brokers in the metadata. */

@@ -166,6 +166,7 @@ export class CopiedLog {
     const { bytes, firstOffset, endOffset, maxTimestampMs } = batch;
     try {
       log.append({ chunks: [bytes], firstOffset, nextOffset: endOffset, maxTimestampMs });
+      this.#parts.onAppend?.(endOffset);
     } catch (thrown) {
       if (!(thrown instanceof LogError)) throw thrown;
       const { message } = partitionErrorOf(name, thrown);

@@ -65,6 +65,8 @@ export interface PartitionOptions {
 
 /** Events of a partition. The callbacks must not throw. */
 export interface PartitionObserver {
+  /** The log has accepted a batch, as leader or follower. It is not durable yet. */
+  onAppend?(partition: Partition, endOffset: number): void;
   /** A sync has finished. */
   onSync?(durationMs: number, bytes: number): void;
   /**

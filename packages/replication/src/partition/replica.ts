@@ -110,7 +110,8 @@ export class Replica implements Partition {
     this.#dependencies = dependencies;
     this.#settings = settings;
     const processor = createRecordProcessor(compression);
-    const parts = { name: this.#name, log, partitionState, clock, logger };
+    const onAppend = (endOffset: number): void => dependencies.observer?.onAppend?.(this, endOffset);
+    const parts = { name: this.#name, log, partitionState, clock, logger, onAppend };
     this.#gate = new WriteGate(parts);
     this.#appender = new Appender({ ...parts, gate: this.#gate, processor }, settings);
     this.#reader = new PartitionReader(this.#name, log, {

@@ -42,7 +42,7 @@ export function duePreferredElections(
   }
   return [...preferring].flatMap(([brokerId, { ledByOthers, away }]) => {
     const broker = brokers.get(brokerId);
-    if (broker?.status !== 'active' || !isSettled(broker.incarnation)) return [];
+    if (broker?.status !== 'active' || broker.demotion !== undefined || !isSettled(broker.incarnation)) return [];
     const count = brokerLoads.get(brokerId)?.preferredLeaderCount ?? 0;
     if (away * 100 <= toleratedPercentage * count) return [];
     return ledByOthers.slice(0, Math.max(minPartitionsPerStep, Math.ceil(count / stepsPerBroker)));

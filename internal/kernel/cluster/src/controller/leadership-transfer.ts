@@ -11,18 +11,20 @@ export interface LeadershipTransferDependencies {
 /**
  * Transfers the leadership of the metadata quorum to the most up-to-date active voter, if this broker is the leader. Without a transfer the cluster
  * has no controller until an election timeout passes, and no broker is fenced in that time.
+ *
+ * @param lastChoice - a voter that is chosen only if there is no other, like a demoted one
  */
-export async function transferMetadataLeadership({
-  node,
-  store,
-  logger,
-}: LeadershipTransferDependencies): Promise<void> {
+export async function transferMetadataLeadership(
+  { node, store, logger }: LeadershipTransferDependencies,
+  lastChoice?: number,
+): Promise<void> {
   const { nodeId, role, progress } = node.status();
   if (role !== 'leader') return;
   const { brokers } = store.state;
+  const penalty = (id: number): number => (brokers.get(id)?.demotion ? 2 : Number(id === lastChoice));
   const [[target] = []] = [...progress]
     .filter(([id, { learner }]) => id !== nodeId && !learner && brokers.get(id)?.status === 'active')
-    .toSorted(([, one], [, other]) => other.match - one.match);
+    .toSorted(([oneId, one], [otherId, other]) => penalty(oneId) - penalty(otherId) || other.match - one.match);
   if (target === undefined) return;
   // Another voter may win the election, which is just as good.
   const elected = new AbortController();

@@ -55,7 +55,7 @@ export interface ReplicaChecksDependencies {
 }
 
 /**
- * Lets leaders check at an interval whether their followers are in sync, and whenever a broker becomes active. Its
+ * Lets leaders check at an interval whether their followers are in sync, and whenever a broker becomes active or is demoted. Its
  * followers may have caught up before that, when they could not join the ISR, and an idle partition gets no further
  * fetch that would trigger the check.
  *
@@ -68,7 +68,7 @@ export function startReplicaChecks(
   let timer: Timer;
   let stopped = false;
   const unsubscribe = store.subscribe((delta, { brokers }) => {
-    if (!delta.brokersChanged.some((id) => brokers.get(id)?.status === 'active')) return;
+    if (!delta.brokersChanged.some((id) => brokers.get(id)?.status === 'active' || brokers.get(id)?.demotion)) return;
     // Deferred, because a metadata listener must not propose changes.
     clock.nextTurn(() => {
       if (!stopped) partitions.checkReplicas();

@@ -60,8 +60,8 @@ export function createReplication(dependencies: ReplicationDependencies): Replic
       find(id) {
         const broker = store.state.brokers.get(id);
         if (broker === undefined) return undefined;
-        const { epoch: brokerEpoch, incarnation, status } = broker;
-        return { brokerEpoch, incarnation, isActive: status === 'active' };
+        const { epoch: brokerEpoch, incarnation, status, demotion } = broker;
+        return { brokerEpoch, incarnation, isActive: status === 'active', isDemoted: demotion?.stage === 'demoted' };
       },
     },
     observer: {

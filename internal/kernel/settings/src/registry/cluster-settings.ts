@@ -95,6 +95,15 @@ export const clusterSettings = {
     documentation:
       'A broker that sends no heartbeat for this long is fenced, and its partitions get other leaders. A broker whose process has ended is fenced at once. A broker without a response from the controller for this long refuses requests for groups and transactions, which others may coordinate by then.',
   },
+  'broker.demotion.mode': {
+    section: 'Cluster',
+    type: 'choice',
+    values: ['act', 'report', 'off'],
+    default: 'act',
+    isDynamic: true,
+    documentation:
+      'What happens to a broker whose disk, process or network is several times slower than the rest. act: it leads nothing and leaves the in-sync replicas until it is well. report: the status and the metrics only name it. off: brokers do not probe each other. Give all brokers the same value.',
+  },
   'replica.lag.time.max.ms': {
     section: 'Cluster',
     type: 'integer',

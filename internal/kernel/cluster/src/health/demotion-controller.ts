@@ -1,0 +1,169 @@
+import {
+  type Broker,
+  type Demotion,
+  demotionsFromLevel,
+  type MetadataState,
+  type MetadataStore,
+  metadataLevel,
+  partitionsLedBy,
+} from '@streambus/metadata';
+import type { RaftNode } from '@streambus/raft-node';
+import { type Clock, delay, type Logger, reportIfProgrammingError } from '@streambus/runtime';
+import type { BrokerConfig } from '@streambus/settings';
+import { transferMetadataLeadership } from '../controller/leadership-transfer.ts';
+import { type DemotionChange, decideDemotion } from './decide-demotion.ts';
+import { isWell, type Suspect } from './diagnosis.ts';
+import type { PeerHealth } from './peer-health.ts';
+
+/** After this long without a demotion, the next one is not a relapse. */
+const streakEndsAfterMs = 600_000;
+const warnEveryMs = 60_000;
+/** A decision rests on current measurements, so it is not retried for long. */
+const timeoutMs = 2000;
+/** The controller accepts no proposals during a transfer, so one that fails must not be repeated at once. */
+const retryAfterMs = 1000;
+
+export interface DemotionControllerDependencies {
+  /** The settings in force. */
+  readonly config: Pick<BrokerConfig, 'nodeId' | 'brokerDemotionMode'>;
+  readonly node: Pick<RaftNode, 'status' | 'subscribe' | 'transferLeadership'>;
+  readonly store: Pick<MetadataStore, 'state' | 'batch'>;
+  readonly health: Pick<PeerHealth, 'read' | 'suspect'>;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly stopping: AbortSignal;
+}
+
+/** Carries out {@link decideDemotion} while this broker is the controller. The others only count the relapses. */
+export class DemotionController {
+  readonly #dependencies: DemotionControllerDependencies;
+  #seen: Demotion | undefined;
+  #streak = 0;
+  #demotedMs = Number.NEGATIVE_INFINITY;
+  #unhelpfulMs = Number.NEGATIVE_INFINITY;
+  #warnedMs = Number.NEGATIVE_INFINITY;
+  #wellSinceMs: number | undefined;
+  /** The last state in which no leadership could move. */
+  #settledVersion = -1;
+  #isActing = false;
+
+  constructor(dependencies: DemotionControllerDependencies) {
+    this.#dependencies = dependencies;
+  }
+
+  check(): void {
+    const { config, node, store, health, clock, stopping } = this.#dependencies;
+    const { state } = store;
+    const nowMs = clock.monotonicMs();
+    const demoted = [...state.brokers.values()].filter(({ demotion }) => demotion !== undefined);
+    this.#track(demoted, nowMs);
+    if (this.#isActing || stopping.aborted || node.status().role !== 'leader') return;
+    const suspect = health.suspect();
+    const change = decideDemotion({
+      brokers: state.brokers,
+      brokerLoads: state.brokerLoads,
+      mayAct: config.brokerDemotionMode === 'act' && metadataLevel(state) >= demotionsFromLevel,
+      suspect,
+      wellForMs: nowMs - (this.#wellSinceMs ?? nowMs),
+      streak: this.#streak,
+      sinceUnhelpfulMs: nowMs - this.#unhelpfulMs,
+      wallTimeMs: clock.wallTimeMs(),
+    });
+    const unfit = change === undefined ? demoted : change.reason === 'slow' ? change.brokers : [];
+    // The successor has the same reports, and commits the demotion without this broker's disk or link.
+    if (unfit.some(({ brokerId }) => brokerId === config.nodeId) && this.#hasSuccessor())
+      void this.#act(() => this.#resign());
+    else if (change !== undefined) void this.#act(() => this.#apply(change, suspect));
+    else this.#moveRemainingLeaders(state, demoted);
+    if (change === undefined && suspect !== undefined) this.#warnUnlessDemoted(suspect, nowMs);
+  }
+
+  #track(demoted: readonly Broker[], nowMs: number): void {
+    const demotion = demoted[0]?.demotion;
+    if (nowMs - this.#demotedMs > streakEndsAfterMs) this.#streak = 0;
+    if (demotion?.stage !== this.#seen?.stage || demotion?.sinceMs !== this.#seen?.sinceMs) {
+      this.#wellSinceMs = undefined;
+      if (demotion?.stage === 'demoted' && demotion.symptom !== 'operator') this.#streak++;
+    }
+    this.#seen = demotion;
+    if (demotion === undefined) return;
+    this.#demotedMs = nowMs;
+    const cluster = this.#dependencies.health.read();
+    const running = demoted.filter(({ status }) => status !== 'fenced');
+    if (running.length > 0 && running.every(({ brokerId }) => isWell(cluster, brokerId))) this.#wellSinceMs ??= nowMs;
+    else this.#wellSinceMs = undefined;
+  }
+
+  #hasSuccessor(): boolean {
+    const { config, node, store } = this.#dependencies;
+    return [...node.status().progress].some(
+      ([id, { learner }]) => id !== config.nodeId && !learner && isFit(store.state, id),
+    );
+  }
+
+  async #resign(): Promise<void> {
+    const { config, health, clock, logger, stopping } = this.#dependencies;
+    logger.info({}, 'this broker is slow or demoted: another broker must be the controller');
+    const links = health.read().reports.get(config.nodeId)?.links ?? [];
+    // Over one bad link, the transfer would fail or put the controller at its other end.
+    const [worst] = links.toSorted((one, other) => other.silentMs + other.sustainedMs - one.silentMs - one.sustainedMs);
+    await transferMetadataLeadership(this.#dependencies, worst?.peerId);
+    await delay(clock, retryAfterMs, stopping);
+  }
+
+  async #apply({ brokers, demotion, reason }: DemotionChange, suspect: Suspect | undefined): Promise<void> {
+    const { clock, logger } = this.#dependencies;
+    await this.#propose(brokers, demotion);
+    const fields = { brokers: brokers.map(({ brokerId }) => brokerId) };
+    if (reason === 'another broker is slow') this.#unhelpfulMs = clock.monotonicMs();
+    if (reason === 'slow') logger.warn({ ...suspect, ...fields }, 'demoted a slow broker');
+    else if (demotion === null) logger.info({ ...fields, reason }, 'ended the demotion of a broker');
+    else logger.info(fields, 'a demoted broker is well again, and returns to the in-sync replicas');
+  }
+
+  /** A demoted broker keeps the partitions that have no other replica in sync, until one has caught up. */
+  #moveRemainingLeaders(state: MetadataState, demoted: readonly Broker[]): void {
+    if (state.version === this.#settledVersion) return;
+    const leader = demoted.find(
+      ({ brokerId }) =>
+        state.brokerLoads.get(brokerId)?.leaderCount !== 0 &&
+        partitionsLedBy(state, brokerId).some(({ partition }) => partition.isr.some((id) => isFit(state, id))),
+    );
+    if (leader === undefined) this.#settledVersion = state.version;
+    else void this.#act(() => this.#propose([leader], leader.demotion ?? null));
+  }
+
+  async #propose(brokers: readonly Broker[], demotion: Demotion | null): Promise<void> {
+    const { store, stopping: signal } = this.#dependencies;
+    const commands = brokers.map(
+      ({ brokerId, incarnation }) => ({ kind: 'updateBroker', brokerId, incarnation, demotion }) as const,
+    );
+    await store.batch({ commands }, { signal, timeoutMs });
+  }
+
+  #warnUnlessDemoted(suspect: Suspect, nowMs: number): void {
+    const { config, store, logger } = this.#dependencies;
+    if (nowMs - this.#warnedMs < warnEveryMs || store.state.brokers.get(suspect.brokerId)?.demotion) return;
+    this.#warnedMs = nowMs;
+    logger.warn({ ...suspect, mode: config.brokerDemotionMode }, 'a broker is slow, and is not demoted');
+  }
+
+  async #act(action: () => Promise<void>): Promise<void> {
+    const { clock, logger, stopping } = this.#dependencies;
+    this.#isActing = true;
+    try {
+      await action();
+    } catch (err) {
+      reportIfProgrammingError(err);
+      if (!stopping.aborted) logger.warn({ err }, 'cannot change the demotion of a broker; retrying');
+      await delay(clock, retryAfterMs, stopping).catch(() => {});
+    } finally {
+      this.#isActing = false;
+    }
+  }
+}
+
+function isFit({ brokers }: MetadataState, brokerId: number): boolean {
+  const broker = brokers.get(brokerId);
+  return broker?.status === 'active' && broker.demotion === undefined;
+}

@@ -1,0 +1,183 @@
+import { dispatchToPeerHandlers, type PeerHandler } from '@streambus/broker-api';
+import {
+  createMetadataStateMachine,
+  createMetadataStore,
+  metadataFeature,
+  supportedFeatures,
+} from '@streambus/metadata';
+import { createLocalProposer } from '@streambus/metadata/testing';
+import type { RaftNode } from '@streambus/raft-node';
+import { delay, silentLogger } from '@streambus/runtime';
+import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
+import { expect, it } from 'vitest';
+import { DemotionController } from './demotion-controller.ts';
+import { OwnHealth } from './own-health.ts';
+import { PeerHealth } from './peer-health.ts';
+
+interface Conditions {
+  readonly diskMs?: (id: number) => number;
+  readonly linkMs?: (ends: readonly number[], nowMs: number) => number;
+  readonly load?: (id: number, own: OwnHealth) => void;
+  readonly mode?: 'act' | 'report' | 'off';
+}
+
+const ids = [1, 2, 3];
+const startMs = 6000;
+const never = 1e9;
+
+/** Three brokers that share one metadata store. Broker 1 is the controller. */
+async function startCluster(usual: Conditions = {}, level = 17) {
+  const clock = createManualClock();
+  const stateMachine = createMetadataStateMachine();
+  const proposer = createLocalProposer(stateMachine);
+  const store = createMetadataStore({}, { proposer, stateMachine, clock, random: createSeededRandom(1) });
+  for (const brokerId of ids) {
+    const endpoints = [{ listener: 'A', host: 'localhost', port: brokerId }];
+    await store.registerBroker({ brokerId, incarnation: 'a', endpoints, supportedFeatures });
+    await store.unfenceBroker({ brokerId, incarnation: 'a' });
+  }
+  await store.setFeatureLevel({ name: metadataFeature, level });
+  const steps: string[] = [];
+  store.subscribe(
+    ({ brokersChanged }, { brokers }) => {
+      for (const id of brokersChanged) {
+        const { stage = 'normal', symptom = '' } = brokers.get(id)?.demotion ?? {};
+        steps.push(`${id} ${stage} ${stage === 'demoted' ? symptom : ''}`.trim());
+      }
+    },
+    { isFromNow: true },
+  );
+  let conditions = usual;
+  let leader = 1;
+  const originMs = clock.monotonicMs() + startMs;
+  const progress = new Map(ids.map((id) => [id, { learner: false, match: 0 }]));
+  const healths: PeerHealth[] = ids.map((nodeId) => {
+    const node = {
+      status: () => ({ nodeId, leader, progress, role: leader === nodeId ? 'leader' : 'follower' }),
+      subscribe: () => () => {},
+      async transferLeadership(target: number) {
+        leader = target;
+        steps.push(`${target} controller`);
+      },
+    } as unknown as RaftNode;
+    const config = {
+      nodeId,
+      get brokerDemotionMode() {
+        return conditions.mode ?? 'act';
+      },
+    };
+    const call = async (to: number, chunks: readonly Uint8Array[], signal: AbortSignal) => {
+      const delayMs = conditions.linkMs?.([nodeId, to], clock.monotonicMs() - originMs) ?? 0;
+      if (delayMs > 0) await delay(clock, delayMs);
+      const serve = dispatchToPeerHandlers([healths[to - 1]?.peerHandler as PeerHandler]);
+      return Buffer.concat(await serve(nodeId, Buffer.concat(chunks), signal));
+    };
+    const own = new OwnHealth(clock);
+    const common = { config, node, store, clock };
+    const health = new PeerHealth({ ...common, own, peers: { call } });
+    const stopping = new AbortController().signal;
+    const controller = new DemotionController({ ...common, health, stopping, logger: silentLogger });
+    clock.setTimer(nodeId * 70, () =>
+      health.start(() => {
+        own.noteAppend({ whenStored: () => delay(clock, conditions.diskMs?.(nodeId) ?? 1) }, 0);
+        conditions.load?.(nodeId, own);
+        controller.check();
+      }),
+    );
+    return health;
+  });
+  await clock.advance(startMs);
+  /** @returns what happened in that time */
+  async function run(durationMs: number, next: Conditions = usual): Promise<string[]> {
+    conditions = next;
+    await clock.advance(durationMs);
+    return steps.splice(0);
+  }
+  return { run, store, suspects: () => healths.map((health) => health.suspect()?.brokerId) };
+}
+
+const slowDisk = (victim: number, ms = 300): Conditions => ({ diskMs: (id) => (id === victim ? ms : 1) });
+const slowLinks = (victims: number[], delayAt: (nowMs: number) => number): Conditions => ({
+  linkMs: (ends, nowMs) => (victims.every((id) => ends.includes(id)) ? delayAt(nowMs) : 0),
+});
+const loadOn2 = (note: 'noteServed' | 'noteWritten'): Conditions => ({
+  load: (id, own) => own[note](id === 2 ? 2e7 : 0),
+});
+
+it.each<[string, Conditions, string[]]>([
+  ['a slow disk', slowDisk(2, 80), ['2 demoted disk']],
+  ['a hanging disk', slowDisk(2, never), ['2 demoted disk']],
+  ['the slow disk of a busy leader', { ...slowDisk(2), ...loadOn2('noteServed') }, ['2 demoted disk']],
+  ['the slow disk of the controller', slowDisk(1), ['3 controller', '1 demoted disk']],
+  ['slow links', slowLinks([2], () => 200), ['2 demoted network']],
+  ['links that stall', slowLinks([2], (nowMs) => 400 - (nowMs % 450)), ['2 demoted network']],
+  ['a slow link to the controller', slowLinks([1, 2], () => 200), ['2 demoted link']],
+  ['a cut between followers', slowLinks([2, 3], () => never), ['3 demoted link']],
+  ['a cut from the controller', slowLinks([1, 3], () => never), ['2 controller', '3 demoted link']],
+])('%s: one broker is demoted within three seconds, for as long as it lasts', async (_name, fault, steps) => {
+  const { run } = await startCluster();
+  expect(await run(3000, fault)).toEqual(steps);
+  expect(await run(12_000, fault)).toEqual([]);
+});
+
+it.each<[string, Conditions]>([
+  ['all are overloaded', { diskMs: (id) => 200 + 100 * id, linkMs: () => 100 }],
+  ['one is slower, but below the floor', slowDisk(2, 45)],
+  ['one leads a hot partition', { ...slowLinks([2], () => 200), ...loadOn2('noteServed') }],
+  ['one catches up', { ...slowDisk(2), ...loadOn2('noteWritten') }],
+  ['one pauses for a second', slowLinks([2], (nowMs) => 1000 - nowMs)],
+  ['one pauses for five seconds', slowLinks([2], (nowMs) => 5000 - nowMs)],
+  ['one is silent', slowLinks([2], () => never)],
+  ['the controller is silent', slowLinks([1], () => never)],
+  [
+    'connections return one by one',
+    { linkMs: (ends, nowMs) => (ends.includes(2) ? (ends.includes(3) ? 4000 : 2800) - nowMs : 0) },
+  ],
+])('no broker is demoted if %s', async (_name, conditions) => {
+  expect(await (await startCluster()).run(8000, conditions)).toEqual([]);
+});
+
+it('compares a broker with its own past, unless its disk was sick from the start', async () => {
+  expect(await (await startCluster(slowLinks([2], () => 160))).run(8000)).toEqual([]);
+  expect(await (await startCluster(slowDisk(2, 90))).run(8000)).toEqual([]);
+  expect(await (await startCluster(slowDisk(2, 500))).run(8000)).toEqual(['2 demoted disk']);
+});
+
+it('takes a broker back in two steps, and waits twice as long after a relapse', async () => {
+  const { run } = await startCluster();
+  await run(3000, slowDisk(2));
+  expect(await run(11_500)).toEqual(['2 recovering']);
+  expect(await run(3000, slowDisk(2))).toEqual(['2 demoted disk']);
+  expect(await run(14_000)).toEqual([]);
+  expect(await run(10_000)).toEqual(['2 recovering']);
+  expect(await run(4000)).toEqual(['2 normal']);
+});
+
+it('ends a demotion when another broker is the slow one', async () => {
+  const { run } = await startCluster();
+  await run(3000, slowDisk(2));
+  expect(await run(7000, slowDisk(3))).toEqual(['2 normal', '3 demoted disk']);
+  expect(await run(7000, slowDisk(2))).toEqual(['3 normal']);
+});
+
+it('only names the broker in the mode report and during an upgrade, and not even that if it is off', async () => {
+  const { run, suspects } = await startCluster();
+  await run(3000, slowDisk(2));
+  expect(await run(3000, { ...slowDisk(2), mode: 'report' })).toEqual(['2 normal']);
+  expect(suspects()).toEqual([2, 2, 2]);
+  await run(500, { ...slowDisk(2), mode: 'off' });
+  expect(suspects()).toEqual([undefined, undefined, undefined]);
+  const upgrading = await startCluster({}, 16);
+  expect(await upgrading.run(3000, slowDisk(1))).toEqual([]);
+  expect(upgrading.suspects()).toEqual([1, 1, 1]);
+});
+
+it('moves the controller off a broker that an operator has demoted, and never ends that demotion', async () => {
+  const { run, store } = await startCluster();
+  await store.updateBroker({
+    brokerId: 1,
+    incarnation: 'a',
+    demotion: { stage: 'demoted', symptom: 'operator', sinceMs: 0 },
+  });
+  expect(await run(20_000)).toEqual(['1 demoted operator', '3 controller']);
+});

@@ -1,0 +1,184 @@
+import { type Broker, type Demotion, machineOf } from '@streambus/metadata';
+import { type Delays, floorMs, slotMs } from './delay-window.ts';
+
+/** The round trips from one broker to another. */
+export interface LinkDelays extends Delays {
+  readonly peerId: number;
+  /** For how long probes have had no response. */
+  readonly silentMs: number;
+}
+
+/** The measurements of one broker. */
+export interface HealthReport {
+  /** From an append until it is durable. */
+  readonly disk: Delays;
+  readonly links: readonly LinkDelays[];
+  /** By how much its timers are often late. This only names the symptom. */
+  readonly lateMs: number;
+  readonly writtenBytesPerSecond: number;
+  /** The traffic of its clients. */
+  readonly servedBytesPerSecond: number;
+}
+
+export interface ClusterHealth {
+  /** The brokers that are not fenced. */
+  readonly brokers: readonly Pick<Broker, 'brokerId' | 'machine' | 'demotion'>[];
+  /** Only current reports. */
+  readonly reports: ReadonlyMap<number, HealthReport>;
+  readonly controllerId: number;
+}
+
+/** A broker without which the cluster would be several times faster. */
+export interface Suspect {
+  readonly brokerId: number;
+  readonly symptom: Exclude<Demotion['symptom'], 'operator'>;
+  /** The other end of a bad link. */
+  readonly peerId?: number;
+  readonly delayMs: number;
+  /** The longest delay among the other machines, beyond what is usual for them. */
+  readonly restMs: number;
+}
+
+/** A slow part takes this many times as long as the rest of the cluster, and as it usually does. */
+const factor = 3;
+
+const cutAfterMs = 2000;
+
+/** A broker is busy if its load is above this, and half as much again as that of the typical other broker. */
+const busyBytesPerSecond = 5_000_000;
+/** The floor for a busy broker, whose load a demotion would only move to the next. */
+const busyFloorMs = 1000;
+
+/** One direction of a link between two machines. */
+interface Link extends LinkDelays {
+  readonly brokerId: number;
+  readonly machines: readonly number[];
+  readonly isCut: boolean;
+}
+
+/** A broker beside everything that does not depend on its machine. */
+interface Comparison {
+  readonly broker: ClusterHealth['brokers'][number];
+  readonly report: HealthReport;
+  readonly links: readonly Link[];
+  readonly restMs: number;
+}
+
+/**
+ * Finds the one machine whose disk or links are slow while everything else is fast. If the rest is slow too, as under
+ * overload, there is no suspect. A silent broker has no report and is left to its session timeout.
+ */
+export function findSuspect(cluster: ClusterHealth): Suspect | undefined {
+  const links = linksOf(cluster);
+  const found = cluster.brokers.flatMap((broker) => {
+    const comparison = compare(cluster, links, broker);
+    const suspect = comparison && diagnose(cluster, comparison);
+    return comparison && suspect ? { suspect, rank: rankOf(cluster, comparison) } : [];
+  });
+  return found.sort((one, other) => other.rank - one.rank || other.suspect.brokerId - one.suspect.brokerId)[0]?.suspect;
+}
+
+/** Whether measurements show that a broker is not slow. This is stricter than not being the suspect. */
+export function isWell(cluster: ClusterHealth, brokerId: number): boolean {
+  const broker = cluster.brokers.find((each) => each.brokerId === brokerId);
+  const comparison = broker && compare(cluster, linksOf(cluster), broker);
+  if (comparison === undefined) return false;
+  const { report, links, restMs } = comparison;
+  return ![report.disk, ...links].some((part) => isSlow(part.frequentMs, part, restMs));
+}
+
+function linksOf({ brokers, reports }: ClusterHealth): readonly Link[] {
+  const machineById = new Map(brokers.map((broker) => [broker.brokerId, machineOf(broker)]));
+  const measured = [...reports].flatMap(([brokerId, { links }]) =>
+    links.flatMap((link) => {
+      const [from, to] = [machineById.get(brokerId), machineById.get(link.peerId)];
+      return from === undefined || to === undefined || from === to ? [] : { ...link, brokerId, machines: [from, to] };
+    }),
+  );
+  // After an outage, connections return one by one, and the last is not a bad link.
+  const isAfterOutage = measured.some(({ worstMs }) => worstMs >= cutAfterMs);
+  const isCut = ({ brokerId, peerId, silentMs }: (typeof measured)[number]): boolean => {
+    if (silentMs < cutAfterMs || isAfterOutage) return false;
+    const back = reports.get(peerId)?.links.find((link) => link.peerId === brokerId);
+    return back === undefined || back.silentMs >= cutAfterMs / 2;
+  };
+  return measured.map((link) => ({
+    ...link,
+    isCut: isCut(link),
+    frequentMs: Math.max(link.frequentMs, link.silentMs > slotMs ? link.silentMs : 0),
+  }));
+}
+
+/** Returns undefined unless the broker and two other machines were measured. */
+function compare(
+  { brokers, reports }: ClusterHealth,
+  allLinks: readonly Link[],
+  broker: Comparison['broker'],
+): Comparison | undefined {
+  const machine = machineOf(broker);
+  const report = reports.get(broker.brokerId);
+  const otherLinks = allLinks.filter(({ machines }) => !machines.includes(machine));
+  if (report === undefined || otherLinks.length === 0) return undefined;
+  const otherDisks = brokers.flatMap(
+    (other) => (machineOf(other) !== machine && reports.get(other.brokerId)?.disk) || [],
+  );
+  return {
+    broker,
+    report,
+    links: allLinks.filter(({ brokerId, peerId }) => brokerId === broker.brokerId || peerId === broker.brokerId),
+    restMs: [...otherLinks, ...otherDisks].reduce((most, part) => Math.max(most, part.frequentMs - part.usualMs), 0),
+  };
+}
+
+function diagnose(cluster: ClusterHealth, { broker, report, links, restMs }: Comparison): Suspect | undefined {
+  const { brokerId } = broker;
+  const { disk, lateMs } = report;
+  const isStarved = lateMs > floorMs;
+  const writesMore = (id: number): boolean => isBusy(cluster, id, 'writtenBytesPerSecond');
+  const worksMore = (id: number): boolean => writesMore(id) || isBusy(cluster, id, 'servedBytesPerSecond');
+  // A busy event loop also delays the completion of writes.
+  const isDiskLate = lateMs * 2 * factor > disk.sustainedMs;
+  if (isSlow(disk.sustainedMs, disk, restMs)) {
+    const isExcused = disk.sustainedMs < busyFloorMs && (isDiskLate ? worksMore : writesMore)(brokerId);
+    const symptom = isStarved && isDiskLate ? 'process' : 'disk';
+    if (!isExcused) return { brokerId, symptom, delayMs: Math.round(disk.sustainedMs), restMs: Math.round(restMs) };
+  }
+  const delayOf = (link: Link): number => (link.isCut ? link.silentMs : link.sustainedMs);
+  const slow = links.find(
+    (link) =>
+      isSlow(delayOf(link), link, restMs) &&
+      (delayOf(link) >= busyFloorMs || !(worksMore(link.brokerId) || worksMore(link.peerId))),
+  );
+  if (slow === undefined) return undefined;
+  const found = { brokerId, delayMs: Math.round(delayOf(slow)), restMs: Math.round(restMs) };
+  const affected = links.filter((link) => isSlow(link.frequentMs, link, restMs));
+  if (peerMachineCount(affected) > 1) return { ...found, symptom: isStarved ? 'process' : 'network' };
+  return { ...found, symptom: 'link', peerId: slow.brokerId === brokerId ? slow.peerId : slow.brokerId };
+}
+
+/**
+ * Chooses between the ends of a bad link: the one that is demoted already, then the one whose other links have had
+ * delays too, then the one that is not the controller.
+ */
+function rankOf({ controllerId }: ClusterHealth, { broker, links, restMs }: Comparison): number {
+  const hasOtherDelays = peerMachineCount(links.filter((link) => isSlow(link.worstMs, link, restMs))) > 1;
+  return (broker.demotion ? 4 : 0) + (hasOtherDelays ? 2 : 0) + (broker.brokerId === controllerId ? 0 : 1);
+}
+
+function peerMachineCount(links: readonly Link[]): number {
+  return new Set(links.flatMap(({ machines }) => machines)).size - 1;
+}
+
+function isSlow(delayMs: number, { usualMs }: Delays, restMs: number): boolean {
+  return delayMs > floorMs && delayMs > factor * usualMs && delayMs - usualMs > factor * restMs;
+}
+
+function isBusy(
+  { reports }: ClusterHealth,
+  brokerId: number,
+  load: 'writtenBytesPerSecond' | 'servedBytesPerSecond',
+): boolean {
+  const own = reports.get(brokerId)?.[load] ?? 0;
+  const others = [...reports].flatMap(([id, report]) => (id === brokerId ? [] : report[load]));
+  return own > busyBytesPerSecond && 2 * others.filter((other) => own > 1.5 * other).length >= others.length;
+}

@@ -1,0 +1,100 @@
+import { type Clock, reportIfProgrammingError } from '@streambus/runtime';
+import { DelayWindow, windowMs } from './delay-window.ts';
+import type { HealthReport } from './diagnosis.ts';
+
+/** A broker that has just started or rejoined is slow for a reason: it opens partitions and compiles code. */
+export const warmUpMs = 5000;
+
+/** A disk that was already sick when its broker started must not make that the norm. */
+const maxUsualDiskMs = 100;
+
+const sampleIntervalMs = 50;
+
+/** A request counts like this many bytes, so that many small requests are load too. */
+const bytesPerRequest = 4096;
+
+interface AppendedLog {
+  whenStored(endOffset: number): Promise<void>;
+}
+
+interface Totals {
+  readonly atMs: number;
+  readonly writtenBytes: number;
+  readonly servedBytes: number;
+}
+
+/** Measures this broker's disk, event loop and load. */
+export class OwnHealth {
+  readonly #clock: Clock;
+  readonly #disk: DelayWindow;
+  readonly #lateness = new DelayWindow(Number.NEGATIVE_INFINITY);
+  #sampledMs = Number.NEGATIVE_INFINITY;
+  #isSampling = false;
+  #writtenBytes = 0;
+  #servedBytes = 0;
+  /** One for each tick of the last window. */
+  #totals: readonly Totals[] = [];
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+    this.#disk = new DelayWindow(clock.monotonicMs() + warmUpMs);
+  }
+
+  /**
+   * Times one append at a time until it is as durable as its topic requires. Timing the disk's calls would also count
+   * compaction and other background work, for which no client waits.
+   */
+  noteAppend(log: AppendedLog, endOffset: number): void {
+    if (this.#isSampling) return;
+    const nowMs = this.#clock.monotonicMs();
+    if (nowMs - this.#sampledMs < sampleIntervalMs) return;
+    this.#sampledMs = nowMs;
+    void this.#sample(log, endOffset);
+  }
+
+  noteWritten(bytes: number): void {
+    this.#writtenBytes += bytes;
+  }
+
+  /** Counts a client's request, with the bytes of the request and its response. */
+  noteServed(bytes: number): void {
+    this.#servedBytes += bytesPerRequest + bytes;
+  }
+
+  /** @param lateMs - by how much the caller's timer was late */
+  tick(lateMs: number): void {
+    const atMs = this.#clock.monotonicMs();
+    this.#lateness.notePending(lateMs, atMs);
+    if (this.#isSampling) this.#disk.notePending(atMs - this.#sampledMs, atMs);
+    this.#totals = [
+      ...this.#totals.filter((totals) => atMs - totals.atMs <= windowMs),
+      { atMs, writtenBytes: this.#writtenBytes, servedBytes: this.#servedBytes },
+    ];
+  }
+
+  read(): Omit<HealthReport, 'links'> {
+    const nowMs = this.#clock.monotonicMs();
+    const disk = this.#disk.read(nowMs);
+    const { writtenBytes = 0, servedBytes = 0 } = this.#totals[0] ?? {};
+    return {
+      disk: { ...disk, usualMs: Math.min(disk.usualMs, maxUsualDiskMs) },
+      lateMs: this.#lateness.read(nowMs).frequentMs,
+      writtenBytesPerSecond: ((this.#writtenBytes - writtenBytes) * 1000) / windowMs,
+      servedBytesPerSecond: ((this.#servedBytes - servedBytes) * 1000) / windowMs,
+    };
+  }
+
+  async #sample(log: AppendedLog, endOffset: number): Promise<void> {
+    this.#isSampling = true;
+    try {
+      await log.whenStored(endOffset);
+      const nowMs = this.#clock.monotonicMs();
+      this.#disk.noteCompleted(nowMs - this.#sampledMs, nowMs);
+    } catch (thrown) {
+      // A failed write is handled by its partition.
+      reportIfProgrammingError(thrown);
+    } finally {
+      this.#isSampling = false;
+    }
+  }
+}
