@@ -1,10 +1,16 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { describeLeaseFailure, runLeaseSwarm } from '../leases/lease-swarm.ts';
-import { describeProductFailure, describeProductTally, runProductSwarm } from '../product/product-swarm.ts';
+import {
+  describeProductFailure,
+  describeProductTally,
+  isProductSubject,
+  runProductSwarm,
+} from '../product/product-swarm.ts';
 import type { ProductSubject } from '../product/run/run-product.ts';
 import type { Focus } from '../setup/configuration.ts';
 import { configurationOf } from '../setup/draw-configuration.ts';
+import { healthyKinds, lastingFaultKinds, type SickChoice, victimKinds } from '../setup/sick-kinds.ts';
 import { type SubjectType, subjectTypes } from '../subjects/subject.ts';
 import { describeFailure, describeTally } from '../swarm/describe-tally.ts';
 import { runSwarm } from '../swarm/swarm.ts';
@@ -17,6 +23,10 @@ both with --subject registers|metadata|brokers; without it, registers or metadat
 both with --subject product: two clusters, an object store, all features, and an operator
 both with --subject recovery: a majority is lost, and one broker is recovered
 both with --subject leases: every way to consume and the producer, with one fault each
+both with --subject sick: one fault stays, and every kind of call has to meet its bounds
+    [--fault ${lastingFaultKinds}] [--victim controller|other] [--brokers 3|5] [--calls REGEXP]
+both with --subject healthy: no broker may be demoted; with the same options
+    [--fault ${healthyKinds}]
 both with --disks: brokers whose disks lose what they have
 both with --journal: brokers that lose their power, or whose disk ignores syncs, while they use the journal
 both with --transactions: brokers whose clients use transactions
@@ -38,6 +48,10 @@ export async function run(args: readonly string[]): Promise<number> {
       'stop-at-first': { type: 'boolean', default: false },
       plant: { type: 'string' },
       subject: { type: 'string' },
+      fault: { type: 'string' },
+      calls: { type: 'string' },
+      victim: { type: 'string' },
+      brokers: { type: 'string' },
       disks: { type: 'boolean', default: false },
       journal: { type: 'boolean', default: false },
       transactions: { type: 'boolean', default: false },
@@ -45,17 +59,40 @@ export async function run(args: readonly string[]): Promise<number> {
       delays: { type: 'boolean', default: false },
     },
   });
-  const staged = values.subject === 'product' || values.subject === 'recovery' ? values.subject : undefined;
+  const staged = isProductSubject(values.subject) ? values.subject : undefined;
+  const choice = choiceOf(values);
   if (values.subject === 'leases' && (values.seed ?? values.seeds ?? values.minutes) !== undefined)
     return await leases(values);
   if (values.seed !== undefined && staged !== undefined)
-    return await replayProduct(staged, integer('seed', values.seed), values);
+    return await replayProduct(staged, choice, integer('seed', values.seed), values);
   if (values.seed !== undefined) return await replay(integer('seed', values.seed), values);
   if (values.seeds === undefined && values.minutes === undefined) {
     console.error(usage);
     return 2;
   }
-  return await (staged === undefined ? swarm(values) : swarmOfProduct(staged, values));
+  return await (staged === undefined ? swarm(values) : swarmOfProduct(staged, choice, values));
+}
+
+function choiceOf(
+  values: Partial<Record<'subject' | 'fault' | 'victim' | 'brokers' | 'calls', string>>,
+): SickChoice | undefined {
+  const { subject, fault, victim, brokers, calls } = values;
+  if ((fault ?? victim ?? brokers ?? calls) === undefined) return undefined;
+  if (subject !== 'sick' && subject !== 'healthy')
+    throw new Error('--fault, --victim, --brokers and --calls go with --subject sick or healthy');
+  const kinds: NonNullable<SickChoice['faults']> = subject === 'sick' ? lastingFaultKinds : healthyKinds;
+  return {
+    faults: fault?.split(',').map((name) => oneOf('fault', name, kinds)),
+    victim: victim === undefined ? undefined : oneOf('victim', victim, victimKinds),
+    brokers: brokers === undefined ? undefined : oneOf('brokers', brokers, [3, 5]),
+    calls,
+  };
+}
+
+function oneOf<T>(name: string, text: string, allowed: readonly T[]): T {
+  const value = allowed.find((one) => String(one) === text);
+  if (value === undefined) throw new Error(`--${name} is ${text}; it must be one of ${allowed.join(', ')}`);
+  return value;
 }
 
 async function leases(
@@ -72,12 +109,14 @@ async function leases(
 
 async function replayProduct(
   subject: ProductSubject,
+  choice: SickChoice | undefined,
   seed: number,
   { trace, plant }: { readonly trace: boolean; readonly plant?: string | undefined },
 ): Promise<number> {
   let text = '';
   const { failed } = await runProductSwarm({
     subject,
+    choice,
     from: seed,
     seeds: 1,
     maxMs: Number.POSITIVE_INFINITY,
@@ -94,15 +133,21 @@ async function replayProduct(
   return failed.length === 0 ? 0 : 1;
 }
 
-async function swarmOfProduct(subject: ProductSubject, values: SwarmArguments): Promise<number> {
+async function swarmOfProduct(
+  subject: ProductSubject,
+  choice: SickChoice | undefined,
+  values: SwarmArguments,
+): Promise<number> {
   const beganMs = performance.now();
   const tally = await runProductSwarm({
     subject,
+    choice,
     ...rangeOf(values),
     stopAtFirst: values['stop-at-first'],
     planted: values.plant,
     onReport: (report, { runs, failed }) => {
       if (report.violation !== undefined) console.error(describeProductFailure(report));
+      else if (report.summary.length > 0) console.error(`seed ${report.seed}: ${report.summary.join('; ')}`);
       if (runs % 100 > 0) return;
       console.error(
         `${runs} seeds after ${Math.round((performance.now() - beganMs) / 1000)} s, ${failed.length} failed`,
@@ -170,7 +215,9 @@ function aboutOf({ subject, disks, journal, transactions, groups, delays }: Abou
 function subjectNamed(name: string | undefined): SubjectType | undefined {
   const subject = subjectTypes.find((one) => one === name);
   if (name === undefined || subject !== undefined) return subject;
-  throw new Error(`--subject is ${name}; it must be one of ${subjectTypes.join(', ')}, product, recovery, leases`);
+  throw new Error(
+    `--subject is ${name}; it must be one of ${subjectTypes.join(', ')}, product, recovery, leases, sick, healthy`,
+  );
 }
 
 async function swarm(values: SwarmArguments): Promise<number> {

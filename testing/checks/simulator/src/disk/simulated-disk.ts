@@ -39,6 +39,8 @@ interface Strike {
  */
 export class SimulatedDisk {
   readonly memory: MemoryDisk;
+  /** Added to every sync. */
+  syncDelayUs = 0;
   readonly #world: World;
   readonly #random: SeededRandom;
   readonly #traits: DiskTraits;
@@ -209,7 +211,7 @@ export class SimulatedDisk {
     const usualUs = isSync ? syncUs : operationUs;
     const slow =
       isSync && !this.#settled && this.#random.below(100) < slowSyncPercent ? 10 + this.#random.below(90) : 1;
-    return (usualUs / 2 + this.#random.below(usualUs + 1)) * slow;
+    return (usualUs / 2 + this.#random.below(usualUs + 1)) * slow + (isSync ? this.syncDelayUs : 0);
   }
 
   #respond<T>(process: SimulatedProcess, operation: Promise<T>, onResponse: () => void): Promise<T> {

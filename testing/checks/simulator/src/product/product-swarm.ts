@@ -1,4 +1,5 @@
 import { productBugs } from '../plant/product-bugs.ts';
+import { healthyKinds, lastingFaultKinds, type SickChoice, victimKinds } from '../setup/sick-kinds.ts';
 import { runOnWorkers, type SeedRange } from '../swarm/worker-pool.ts';
 import type { ProductReport, ProductSubject } from './run/run-product.ts';
 import { type Counted, countedKinds } from './setup/kinds.ts';
@@ -12,10 +13,11 @@ export interface ProductWorkerSettings {
   /** The name of a bug to plant. */
   readonly planted?: string | undefined;
   readonly wantsTrace?: boolean;
+  readonly choice?: SickChoice | undefined;
 }
 
 /** A report with the lines of its trace, if that was asked for. */
-export interface TracedReport extends ProductReport {
+export interface TracedReport extends ProductReport, Pick<ProductWorkerSettings, 'choice'> {
   readonly lines: readonly string[];
 }
 
@@ -34,12 +36,12 @@ export interface ProductTally {
   runs: number;
   events: number;
   readonly counts: Partial<Record<Counted, number>>;
-  readonly failed: ProductReport[];
+  readonly failed: TracedReport[];
 }
 
 /** Runs seeds of the whole product. They need threads of their own, in which the adapters of the machine are replaced. */
 export async function runProductSwarm(options: ProductSwarmOptions): Promise<ProductTally> {
-  const { subject = 'product', planted, wantsTrace = false, stopAtFirst } = options;
+  const { subject = 'product', planted, wantsTrace = false, stopAtFirst, choice } = options;
   const tally: ProductTally = { subject, runs: 0, events: 0, counts: {}, failed: [] };
   const onReport = (report: TracedReport): void => {
     tally.runs++;
@@ -52,13 +54,13 @@ export async function runProductSwarm(options: ProductSwarmOptions): Promise<Pro
   };
   await runOnWorkers(options, {
     url: new URL('./worker.ts', import.meta.url),
-    workerData: { subject, planted, wantsTrace } satisfies ProductWorkerSettings,
+    workerData: { subject, planted, wantsTrace, choice } satisfies ProductWorkerSettings,
     isWanted: (seed) => suits(seed, planted),
     shouldStop: () => (stopAtFirst && tally.failed.length > 0) || options.isEnough?.(tally) === true,
     onReport,
     onCrash(seed, message) {
       const violation = { invariant: 'No Uncaught Error', message, atMs: Number.NaN };
-      onReport({ subject, seed, digest: 0, events: 0, counts: {}, violation, lines: [] });
+      onReport({ subject, seed, digest: 0, events: 0, counts: {}, summary: [], choice, violation, lines: [] });
     },
   });
   return tally;
@@ -74,13 +76,26 @@ function suits(seed: number, planted: string | undefined): boolean {
   return isSized && needs.every((one) => drawn.has(one)) && !avoids.some((one) => drawn.has(one));
 }
 
-function kindsOf(subject: ProductSubject): Readonly<Record<string, readonly Counted[]>> {
-  return subject === 'product' ? countedKinds : { outcomes: ['records acknowledged', ...recoveryKinds] };
+interface SubjectDescription {
+  readonly title: string;
+  /** What its runs count, in groups. */
+  readonly kinds: Readonly<Record<string, readonly Counted[]>>;
+}
+
+const subjects: Readonly<Record<ProductSubject, SubjectDescription>> = {
+  product: { title: 'the whole product', kinds: countedKinds },
+  recovery: { title: 'a lost majority', kinds: { outcomes: ['records acknowledged', ...recoveryKinds] } },
+  sick: { title: 'one sick broker', kinds: { faults: lastingFaultKinds, victims: victimKinds } },
+  healthy: { title: 'a healthy cluster', kinds: { cases: healthyKinds, victims: victimKinds } },
+};
+
+export function isProductSubject(name: string | undefined): name is ProductSubject {
+  return name !== undefined && Object.hasOwn(subjects, name);
 }
 
 /** The features, faults, actions and outcomes that no run has had. */
 export function neverHappened({ subject, counts }: ProductTally): readonly Counted[] {
-  return Object.values(kindsOf(subject))
+  return Object.values(subjects[subject].kinds)
     .flat()
     .filter((kind) => (counts[kind] ?? 0) === 0);
 }
@@ -88,12 +103,12 @@ export function neverHappened({ subject, counts }: ProductTally): readonly Count
 /** What happened in many runs, so that idle runs are not taken for good ones. */
 export function describeProductTally(tally: ProductTally, tookMs: number): string {
   const { subject, runs, events, counts, failed } = tally;
-  const groups = Object.entries(kindsOf(subject)).map(([group, kinds]) => {
+  const groups = Object.entries(subjects[subject].kinds).map(([group, kinds]) => {
     const happened = kinds.filter((kind) => (counts[kind] ?? 0) > 0);
     return `${group}: ${happened.map((kind) => `${kind} ${counts[kind]}`).join(', ')}`;
   });
   return [
-    `${runs} seeds of ${subject === 'product' ? 'the whole product' : 'a lost majority'} in ${(tookMs / 1000).toFixed(1)} s, ${events} events, ${failed.length} failed`,
+    `${runs} seeds of ${subjects[subject].title} in ${(tookMs / 1000).toFixed(1)} s, ${events} events, ${failed.length} failed`,
     ...groups,
     ...neverHappened(tally).map((kind) => `NEVER HAPPENED: ${kind}`),
     ...failed.map(describeProductFailure),
@@ -101,6 +116,11 @@ export function describeProductTally(tally: ProductTally, tookMs: number): strin
 }
 
 /** What did not hold, and how to see it again. */
-export function describeProductFailure({ subject, seed, violation }: ProductReport): string {
-  return `FAILED: seed ${seed} at ${violation?.atMs} ms: ${violation?.message}\n  pnpm sim --subject ${subject} --seed ${seed} --trace`;
+export function describeProductFailure({ subject, seed, choice, summary, violation }: TracedReport): string {
+  const { faults: fault, victim, brokers, calls } = choice ?? {};
+  const flags = Object.entries({ subject, seed, fault, victim, brokers, calls: calls && `'${calls}'` })
+    .flatMap(([name, value]) => (value === undefined ? [] : `--${name} ${value}`))
+    .join(' ');
+  const what = [...summary, violation?.message].join('; ');
+  return `FAILED: seed ${seed} at ${violation?.atMs} ms: ${what}\n  pnpm sim ${flags} --trace`;
 }

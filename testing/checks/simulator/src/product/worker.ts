@@ -6,7 +6,7 @@ import { replaceAdapters } from './adapters/replace-adapters.ts';
 import type { ProductWorkerSettings, TracedReport } from './product-swarm.ts';
 
 /** Runs the seeds that it is given, one after the other, and reports on each. */
-const { subject, planted, wantsTrace } = workerData as ProductWorkerSettings;
+const { subject = 'product', planted, wantsTrace, choice } = workerData as ProductWorkerSettings;
 // Refusals are part of every run, and their stacks cost time; a replay with a trace has them.
 Error.stackTraceLimit = wantsTrace ? 10 : 0;
 // Workers report lost locks and unreachable brokers as process warnings, and every run has those.
@@ -19,10 +19,13 @@ if (planted !== undefined) {
   const { plant } = await import('../plant/plant.ts');
   plant(planted);
 }
-const run =
-  subject === 'recovery'
-    ? (await import('../recovery/run-recovery.ts')).runRecovery
-    : (await import('./run/run-product.ts')).runProduct;
+const loaders = {
+  product: async () => (await import('./run/run-product.ts')).runProduct,
+  recovery: async () => (await import('../recovery/run-recovery.ts')).runRecovery,
+  sick: async () => (await import('../sick/run-sick.ts')).runSick,
+  healthy: async () => (await import('../sick/run-healthy.ts')).runHealthy,
+};
+const run = await loaders[subject]();
 const [adapters, { openObjectStore }] = await Promise.all([
   import('@streambus/runtime/node'),
   import('streambus/internal'),
@@ -42,11 +45,11 @@ async function runRepeatably(seed: number): Promise<TracedReport> {
     loaded = [];
     const lines: string[] = [];
     const print = wantsTrace ? (line: string) => void lines.push(line) : undefined;
-    const report = await run(seed, { print, isVoid: () => loaded.length > 0 });
+    const report = await run(seed, { print, choice, isVoid: () => loaded.length > 0 });
     releaseLeftovers();
     // Node reports a rejection that is not handled only now. It ends this worker, and fails this seed.
     await setImmediate();
-    if (loaded.length === 0) return { ...report, lines };
+    if (loaded.length === 0) return { ...report, choice, lines };
     for (const url of loaded) await import(url);
   }
 }

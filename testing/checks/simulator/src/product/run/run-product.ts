@@ -5,6 +5,7 @@ import { Nemesis } from '../../faults/nemesis.ts';
 import { Violation } from '../../invariants/invariant.ts';
 import { faultKinds } from '../../setup/fault-kinds.ts';
 import { emptyFigures } from '../../setup/figures.ts';
+import type { SickChoice } from '../../setup/sick-kinds.ts';
 import { createTrace, noTrace } from '../../setup/trace.ts';
 import { World } from '../../world/world.ts';
 import { useCurrentPorts } from '../adapters/current-adapters.ts';
@@ -16,8 +17,8 @@ import { StageFaults } from '../stage/stage-faults.ts';
 import { findTrouble } from './audit.ts';
 import { Cast } from './cast.ts';
 
-/** `recovery` runs the loss of a majority on the same machines. */
-export type ProductSubject = 'product' | 'recovery';
+/** The subjects that run on a {@link Stage}. */
+export type ProductSubject = 'product' | 'recovery' | 'sick' | 'healthy';
 
 /** What became of a run. */
 export interface ProductReport {
@@ -27,6 +28,7 @@ export interface ProductReport {
   readonly digest: number;
   readonly events: number;
   readonly counts: Readonly<Partial<Record<Counted, number>>>;
+  readonly summary: readonly string[];
   readonly violation: { readonly invariant: string; readonly message: string; readonly atMs: number } | undefined;
 }
 
@@ -36,6 +38,7 @@ export interface ProductRunOptions {
   readonly print?: ((line: string) => void) | undefined;
   /** Ends the run early, with a report that means nothing. */
   readonly isVoid: () => boolean;
+  readonly choice?: SickChoice | undefined;
 }
 
 /** The time for each step after the faults have ended. */
@@ -77,7 +80,8 @@ export async function runOnStage(
   } finally {
     stopListening();
   }
-  return { subject, seed, digest: world.digest, events: world.events, counts: stage.counts, violation };
+  const { counts, summary } = stage;
+  return { subject, seed, digest: world.digest, events: world.events, counts, summary, violation };
 }
 
 async function breakAndHeal(stage: Stage): Promise<void> {

@@ -1,4 +1,5 @@
 import { brokerFaultKinds, type FaultKind } from '../../setup/fault-kinds.ts';
+import type { HealthyKind, LastingFaultKind, VictimKind } from '../../setup/sick-kinds.ts';
 import type { RecoveryKind } from './recovery-kinds.ts';
 
 /** What a seed may use. */
@@ -142,4 +143,7 @@ export type Counted =
   | ActionKind
   | DrillKind
   | Outcome
-  | RecoveryKind;
+  | RecoveryKind
+  | LastingFaultKind
+  | HealthyKind
+  | VictimKind;

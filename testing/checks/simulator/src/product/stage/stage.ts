@@ -26,6 +26,8 @@ export class Stage {
   /** The first cluster, which has the backup, and the second one if there are mirrors. */
   readonly sites: readonly [Site, ...Site[]];
   readonly counts: Partial<Record<Counted, number>> = {};
+  /** The main events of the run, for its report. */
+  readonly summary: string[] = [];
   /** The processes of clients and of the operator. */
   readonly clients = new Map<SimulatedProcess, Machine>();
   /** All faults have ended. */
