@@ -48,6 +48,7 @@ export class KafkaConnection implements BufferHolder {
   #http: { readonly connection: HandedConnection; readonly finish: () => void } | undefined;
   /** The server has closed it; responses in progress are only awaited. */
   #refused = false;
+  #isExpired = false;
 
   constructor(
     { connection, principal }: IdentifiedConnection,
@@ -131,6 +132,20 @@ export class KafkaConnection implements BufferHolder {
     else this.#http.finish();
   }
 
+  /**
+   * Called periodically while the server limits the age of connections. Open requests get one period to finish. An idle
+   * connection is closed by its next request, because clients reconnect to the same server unless a request fails.
+   */
+  setExpired(isExpired: boolean): void {
+    const wasExpired = this.#isExpired;
+    this.#isExpired = isExpired;
+    if (!isExpired) return;
+    if (!wasExpired) {
+      if (this.#http === undefined) this.#pipeline.endLongPolls();
+      else this.#http.finish();
+    } else if (this.queuedBytes === 0 && (this.#http !== undefined || this.#pipeline.hasOpenRequests)) this.destroy();
+  }
+
   /** Closes at once, and counts the reason. */
   refuse(reason: ConnectionRefusal): void {
     this.#refused = true;
@@ -178,7 +193,8 @@ export class KafkaConnection implements BufferHolder {
     }
     if (frames.length === 0 || this.#refused) return;
     this.#speaksKafka = true;
-    this.#pipeline.enqueue(frames);
+    if (this.#isExpired) this.#pipeline.drain();
+    else this.#pipeline.enqueue(frames);
   }
 
   /** @returns false for a client that speaks Kafka's protocol */

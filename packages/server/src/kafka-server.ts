@@ -57,6 +57,9 @@ const isIdentified: Rule = [
 /** Interval of the search for idle connections. */
 const idleCheckIntervalMs = 10_000;
 
+/** Interval of the search for connections beyond {@link KafkaServer.limitConnectionAge}. */
+const ageCheckIntervalMs = 100;
+
 const refusals: Readonly<Record<NewcomerRefusal, string>> = {
   max_logins: 'too many clients have not authenticated',
   login_timeout: 'the client did not authenticate in time',
@@ -115,6 +118,8 @@ export class KafkaServer {
   readonly #given: Partial<KafkaServerOptions> | undefined;
   readonly #dependencies: KafkaServerDependencies;
   readonly #connections = new Set<KafkaConnection>();
+  /** When the connections of listeners began, on the monotonic clock. */
+  readonly #acceptedMs = new Map<KafkaConnection, number>();
   /** Connections whose TLS handshake is not complete. */
   readonly #securing = new Set<Connection>();
   /** Connections that exceed their address's connection rate quota. They are closed after a delay. */
@@ -130,6 +135,8 @@ export class KafkaServer {
   readonly #isOpen = (): boolean => this.#router !== undefined;
   readonly #listeners: Listener[] = [];
   #idleTimer: Timer | undefined;
+  #maxAgeMs = Number.POSITIVE_INFINITY;
+  #ageTimer: Timer | undefined;
   #onEmpty: (() => void) | undefined;
   #stopping = false;
 
@@ -200,7 +207,7 @@ export class KafkaServer {
     }
     const newcomer = new ServerNewcomer(client.connection, this.#dependencies, this.#isOpen);
     this.#connectionsPerIp.set(newcomer.host, (this.#connectionsPerIp.get(newcomer.host) ?? 0) + 1);
-    this.#start(client, newcomer, options);
+    this.#start(client, newcomer, options, 'served');
   }
 
   /** Starts to respond, beginning with the connections that wait. */
@@ -219,6 +226,7 @@ export class KafkaServer {
     checkArgument('timeoutMs', timeoutMs, is.number(0, Number.MAX_SAFE_INTEGER));
     this.#stopping = true;
     this.#idleTimer?.cancel();
+    this.#ageTimer?.cancel();
     this.#newcomers.stop();
     await Promise.all(this.#listeners.splice(0).map((listener) => listener.close()));
     for (const socket of this.#securing) socket.destroy();
@@ -250,6 +258,28 @@ export class KafkaServer {
       const { host, port } = connection.remoteAddress;
       if (client === undefined || (host === client.host && port === client.port)) connection.destroy();
     }
+  }
+
+  /**
+   * Closes connections beyond an age, so that their clients ask another server for metadata. Long polls get their
+   * response, other open requests have 100 ms to finish, and an idle connection is closed by its next request, which is
+   * not handled. Connections from {@link serve} are exempt.
+   *
+   * @param maxAgeMs - default: no limit
+   */
+  limitConnectionAge(maxAgeMs?: number): void {
+    checkArgument('maxAgeMs', maxAgeMs, is.optional(is.number(0, Number.MAX_SAFE_INTEGER)));
+    this.#maxAgeMs = maxAgeMs ?? Number.POSITIVE_INFINITY;
+    if (this.#ageTimer === undefined || maxAgeMs === undefined) this.#checkAges();
+  }
+
+  #checkAges(): void {
+    const { clock } = this.#dependencies;
+    this.#ageTimer?.cancel();
+    const continues = Number.isFinite(this.#maxAgeMs) && !this.#stopping;
+    this.#ageTimer = continues ? clock.setTimer(ageCheckIntervalMs, () => this.#checkAges()) : undefined;
+    const oldestMs = clock.monotonicMs() - this.#maxAgeMs;
+    for (const [connection, acceptedMs] of this.#acceptedMs) connection.setExpired(acceptedMs <= oldestMs);
   }
 
   #accept(socket: Connection, options: ConnectionOptions): void {
@@ -322,7 +352,12 @@ export class KafkaServer {
     this.#dependencies.metrics.connectionRefused('tls');
   }
 
-  #start(client: IdentifiedConnection, newcomer: ServerNewcomer, options: ConnectionOptions): void {
+  #start(
+    client: IdentifiedConnection,
+    newcomer: ServerNewcomer,
+    options: ConnectionOptions,
+    origin: 'listener' | 'served' = 'listener',
+  ): void {
     const { logger, metrics, clock, quotas, onFatal } = this.#dependencies;
     const connection = new KafkaConnection(client, options, {
       budget: this.#budget,
@@ -347,6 +382,7 @@ export class KafkaServer {
     });
     newcomer.connection = connection;
     this.#connections.add(connection);
+    if (origin === 'listener') this.#acceptedMs.set(connection, clock.monotonicMs());
     if (this.#router === undefined) this.#waiting.push(connection);
     else connection.start(this.#router);
   }
@@ -361,6 +397,7 @@ export class KafkaServer {
 
   #forget(connection: KafkaConnection, host: string): void {
     if (!this.#connections.delete(connection)) return;
+    this.#acceptedMs.delete(connection);
     this.#release(host);
     if (this.#connections.size === 0) this.#onEmpty?.();
   }

@@ -103,6 +103,10 @@ export class RequestPipeline {
     return bytes;
   }
 
+  get hasOpenRequests(): boolean {
+    return this.#pending.length > 0 || this.#next < this.#backlog.length;
+  }
+
   get isDraining(): boolean {
     return this.#draining;
   }
@@ -205,8 +209,7 @@ export class RequestPipeline {
 
   #endWhenDone(): void {
     if (this.#closed.aborted) return;
-    const isDone = this.#pending.length === 0 && this.#backlog.length === this.#next;
-    if (isDone && (this.#draining || this.#peerEnded)) this.#connection.end();
+    if (!this.hasOpenRequests && (this.#draining || this.#peerEnded)) this.#connection.end();
   }
 
   /** Starts requests, sends responses, and continues reading, as far as the limits allow. */
@@ -221,12 +224,17 @@ export class RequestPipeline {
     else if (this.#quotas?.isThrottled !== true) this.resume();
   }
 
-  /** Makes handlers that are only waiting for more data respond now, so that a request of another API can start. */
+  /** Ends long polls, so that a request of another API can start. */
   #hurry(): void {
     const waiting = this.#backlog[this.#next];
     const last = this.#pending.at(-1);
     // Ignore requests of the same API. Otherwise each fetch would cut short the long poll of the previous one.
     if (waiting === undefined || last?.route?.handler.api.key === apiKeyOf(waiting)) return;
+    this.endLongPolls();
+  }
+
+  /** Makes handlers that are only waiting for more data respond now. */
+  endLongPolls(): void {
     for (const pending of this.#pending) {
       const { hurry } = pending;
       pending.hurry = undefined;

@@ -12,6 +12,7 @@ import {
   produceForBroker,
   transactionPeerHandlers,
 } from '@streambus/handlers';
+import { describeHealthHandler } from '@streambus/monitoring';
 import type { Handler } from '@streambus/server';
 import type { ServiceHost } from '@streambus/service';
 import type { Kernel } from './start-kernel.ts';
@@ -30,6 +31,7 @@ export function createRoutes(kernel: Kernel, quorum: Quorum, host: ServiceHost):
   );
   const clusterHandlers = [
     describeKnownBrokersHandler({ quorum, authorizer }),
+    describeHealthHandler(kernel, quorum.node),
     describeReplicasHandler(kernel),
     electReplicasHandler(kernel),
     checkReassignmentsHandler(kernel),
@@ -44,6 +46,7 @@ export function createRoutes(kernel: Kernel, quorum: Quorum, host: ServiceHost):
       progressHandler(quorum.node) as PeerHandler,
       ...(kernel.disks === undefined ? [] : [kernel.disks.peerHandler as PeerHandler]),
       ...(kernel.peerHealth === undefined ? [] : [kernel.peerHealth.peerHandler as PeerHandler]),
+      ...(kernel.contacts === undefined ? [] : [kernel.contacts.peerHandler as PeerHandler]),
       ...transactionPeerHandlers(kernel),
       shareStatePeerHandler(kernel) as PeerHandler,
       kernel.groupHandover.peerHandler as PeerHandler,

@@ -1,6 +1,7 @@
 import {
   BrokerSession,
   type DataDirectory,
+  type PeerContacts,
   type PeerSecurity,
   ProgressMonitor,
   type Quorum,
@@ -86,14 +87,18 @@ export async function register(
 export function startController(
   { config, ports: { clock }, loggers, peers, closers }: Foundation,
   quorum: Quorum,
+  contacts: PeerContacts | undefined,
 ): void {
   const { node, store, transport } = quorum;
   const logger = loggers.controller;
   closers.add(startMetadataLevelUpgrades({ node, store, clock, logger }));
   closers.add(startTokenRemoval({ node, store, clock, logger }));
-  if (transport === undefined) return;
+  if (transport === undefined || contacts === undefined) return;
   const { nodeId, brokerSessionTimeoutMs: sessionTimeoutMs } = config;
-  const sessions = new SessionMonitor({ nodeId, sessionTimeoutMs }, { node, store, transport, clock, logger });
+  const sessions = new SessionMonitor(
+    { nodeId, sessionTimeoutMs },
+    { node, store, transport, contacts, clock, logger },
+  );
   closers.add(() => sessions.stop());
   sessions.start();
   // Twice the longer timeout, so that a disk that is slow but not hanging gets no broker fenced.

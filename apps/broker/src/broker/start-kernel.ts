@@ -1,6 +1,14 @@
 import { crc32 } from 'node:zlib';
 import type { PeerHandler } from '@streambus/broker-api';
-import { ControllerContact, OwnHealth, PeerHealth, PendingElections, quorumIdOf } from '@streambus/cluster';
+import {
+  ControllerContact,
+  Isolation,
+  OwnHealth,
+  PeerContacts,
+  PeerHealth,
+  PendingElections,
+  quorumIdOf,
+} from '@streambus/cluster';
 import { type Coordinators, startCoordinators } from '@streambus/coordination';
 import { createProducerIdAllocator, type ProducerIdBlockSource } from '@streambus/coordinator';
 import { type BrokerServices, ClientTelemetry, createBrokerAuthorizer, followLostBrokers } from '@streambus/handlers';
@@ -33,6 +41,8 @@ const clusterSpacing = 2 ** 19;
 /** Everything that request handlers and services work on. */
 export interface Kernel extends BrokerServices, Omit<ServiceKernel, keyof BrokerServices> {
   readonly replication: Replication;
+  /** Undefined for a single broker. */
+  readonly contacts: PeerContacts | undefined;
   /** Both are undefined for a single broker. */
   readonly ownHealth: OwnHealth | undefined;
   readonly peerHealth: PeerHealth | undefined;
@@ -84,7 +94,8 @@ export async function startKernel(
   );
   await disks?.monitor.start();
   await session.activate();
-  const coordinators = await startCoordination(foundation, member, partitions);
+  const { contact, contacts, isolation } = watchContact(foundation, member);
+  const coordinators = await startCoordination(foundation, member, partitions, contact);
   // A topic can be deleted through any broker, so each broker watches for deletions to drop the topic's metrics.
   closers.add(
     store.subscribe(({ topicsDeleted }) => {
@@ -110,6 +121,8 @@ export async function startKernel(
     authorizer: createBrokerAuthorizer(config, store),
     delegationTokens: listeners.delegationTokens,
     elections,
+    contacts,
+    isolation,
     lostBrokers,
     topicConfigs,
     brokerConfigs,
@@ -146,15 +159,27 @@ function replicationOf(
   });
 }
 
+/** Tracks this broker's contact with the controller and its other peers. */
+function watchContact({ config, ports: { clock, logger }, peers, server, closers }: Foundation, { quorum }: Member) {
+  const { node, store, transport } = quorum;
+  const contact = new ControllerContact(config.brokerSessionTimeoutMs, { node, transport, clock });
+  closers.add(() => contact.stop());
+  if (transport === undefined) return { contact };
+  const contacts = new PeerContacts(config.brokerSessionTimeoutMs, { node, store, transport, peers, clock });
+  closers.add(() => contacts.stop());
+  const isolation = new Isolation({ node, contact, contacts, server, peers, clock, logger });
+  closers.add(() => isolation.stop());
+  return { contact, contacts, isolation };
+}
+
 function startCoordination(
   { live: { config }, ports, loggers, metrics, peers, closers }: Foundation,
   { dataDirectory, quorum, session }: Member,
   partitions: PartitionManager,
+  contact: ControllerContact,
 ): Promise<Coordinators> {
   const { clock } = ports;
   const { store } = quorum;
-  const contact = new ControllerContact(config.brokerSessionTimeoutMs, { ...quorum, clock });
-  closers.add(() => contact.stop());
   const firstOfCluster = counterRange + crc32(quorumIdOf(dataDirectory.identity)) * clusterSpacing;
   const blockSource = producerIdBlocks(store, session, { firstOfCluster, brokerId: config.nodeId });
   const mayLackEpochs = (producerId: number): boolean =>

@@ -13,6 +13,7 @@ export { copyDelays, copyDelaysActions, exportUsers } from './apis/copy-state.ts
 export { describeBackup } from './apis/describe-backup.ts';
 export { describeBalance } from './apis/describe-balance.ts';
 export { describeBudgets } from './apis/describe-budgets.ts';
+export { describeContact } from './apis/describe-contact.ts';
 export { type DiskReport, describeDisks, diskRequestsFromLevel, exchangeDisks } from './apis/describe-disks.ts';
 export { describeHealth, type HealthReport, type ReportedProblem } from './apis/describe-health.ts';
 export { describeKnownBrokers } from './apis/describe-known-brokers.ts';
@@ -58,7 +59,7 @@ export {
   resumeFactor,
 } from './disk-messages.ts';
 export { BrokerError, type BrokerErrorCode, brokerErrorCodes } from './errors.ts';
-export { type BrokerProblem, explains, isDemotion, mergeHealthReports } from './health-reports.ts';
+export { type BrokerProblem, describeIsolation, explains, isDemotion, mergeHealthReports } from './health-reports.ts';
 export { type BrokerListeners, compareListeners, type ListenerDifference, refuseListeners } from './listeners.ts';
 export { type BrokerNearMiss, collectNearMisses, describeNearMiss, nearMissesKey } from './near-misses.ts';
 export { callPeer, commonVersion, dispatchToPeerHandlers, type PeerHandler } from './rpc/peer-handlers.ts';

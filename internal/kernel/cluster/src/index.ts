@@ -40,5 +40,7 @@ export { PendingElections } from './quorum/pending-elections.ts';
 export { type Quorum, startQuorum } from './quorum/quorum.ts';
 export { BrokerSession } from './session/broker-session.ts';
 export { ControllerContact } from './session/controller-contact.ts';
+export { Isolation } from './session/isolation.ts';
 export { reportLostReplicas } from './session/lost-replicas.ts';
+export { PeerContacts } from './session/peer-contacts.ts';
 export { isPlaceholder } from './session/placeholder.ts';

@@ -36,6 +36,7 @@ type SharedDependencies = Pick<
   | 'dataDir'
   | 'elections'
   | 'groupSettings'
+  | 'isolation'
   | 'logLevels'
   | 'offsetsTopic'
   | 'partitions'

@@ -64,6 +64,11 @@ export interface OffsetsLog {
    */
   isLeader?(partition: number): boolean;
   /**
+   * For how long {@link isLeader} may still be true on a former leader, which accepts heartbeats meanwhile. The
+   * sessions of loaded members are longer by this time, so that they do not end before the members expect it. Default 0.
+   */
+  formerLeaseMs?(partition: number): number;
+  /**
    * Appends all records in order, or none.
    *
    * Resolves when they are as durable as the flush policy of the broker requires. After a rejection they may still have

@@ -62,7 +62,7 @@ export class PartitionDriver extends StatePartition<PartitionCore, Effect> {
     if (this.core.read(hasRegexes)) await loadTopicPatterns();
     const hasDeletedTopics = await this.#learnTopics(turns);
     if (this.hasEnded()) return;
-    this.core.start(this.moment(), hasDeletedTopics);
+    this.core.start(this.moment(), hasDeletedTopics, log.formerLeaseMs?.(partition));
     this.activate();
     onDeadlineMs(this.core.nextDeadlineMs);
     const durationMs = clock.monotonicMs() - beganMs;

@@ -34,7 +34,7 @@ import { handleEndTransaction, handleTransactionCommit } from '../offsets/transa
 import type { AppendId, CallToken, Effect, Moment } from '../state/effects.ts';
 import type { DeadlineEvent, Group } from '../state/group.ts';
 import type { ManagedTimer, ManagedType } from '../state/managed-group.ts';
-import { memberSessions, resumeSessions } from '../state/member-sessions.ts';
+import { inheritSessions, memberSessions, resumeSessions } from '../state/member-sessions.ts';
 import type { MemoryBudget, PrefixBytes } from '../state/memory-budget.ts';
 import {
   createPartitionState,
@@ -112,9 +112,11 @@ export class PartitionCore {
    * Ends the replay.
    *
    * @param hasDeletedTopics - whether there are offsets to delete, because their topics are deleted
+   * @param formerLeaseMs - for how long the former coordinator may still accept heartbeats
    */
-  start(moment: Moment, hasDeletedTopics = false): void {
+  start(moment: Moment, hasDeletedTopics = false, formerLeaseMs = 0): void {
     finishReplay({ state: this.#state, moment, effects: [] });
+    inheritSessions(this.#state, formerLeaseMs);
     scheduleRetention(this.#state, moment.monotonicMs, hasDeletedTopics);
   }
 

@@ -15,6 +15,16 @@ export function memberSessions(state: PartitionState, monotonicMs: number): Memb
   }));
 }
 
+/** Extends the loaded sessions by the time for which the former coordinator may still renew them. */
+export function inheritSessions(state: PartitionState, formerLeaseMs: number): void {
+  for (const { timer } of [...sessionTimers(state)]) setInherited(state, timer, timer.atMs + formerLeaseMs);
+}
+
+function setInherited(state: PartitionState, timer: Deadline<DeadlineEvent>, atMs: number): void {
+  state.deadlines.set(timer, atMs);
+  state.inheritedSessions.set(timer, atMs);
+}
+
 /** Resumes the sessions of members that have sent no request since the partition was loaded. */
 export function resumeSessions({ state, moment }: Turn, sessions: readonly MemberSession[]): void {
   const remaining = new Map<string, Map<string, number>>();
@@ -25,9 +35,9 @@ export function resumeSessions({ state, moment }: Turn, sessions: readonly Membe
   for (const { groupId, memberId, timer } of [...sessionTimers(state)]) {
     const remainingMs = remaining.get(groupId)?.get(memberId);
     // A request of the member has moved the timer.
-    if (remainingMs === undefined || timer.atMs !== timer.queuedAtMs) continue;
+    if (remainingMs === undefined || timer.atMs !== state.inheritedSessions.get(timer)) continue;
     const atMs = moment.monotonicMs + Math.max(leastMs, remainingMs);
-    if (atMs < timer.atMs) state.deadlines.set(timer, atMs);
+    if (atMs < timer.atMs) setInherited(state, timer, atMs);
   }
 }
 

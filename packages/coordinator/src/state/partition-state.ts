@@ -50,6 +50,8 @@ export interface PartitionState {
   /** The groups with offsets of an open transaction, by producer id. */
   readonly transactionGroups: Map<number, Set<Group>>;
   readonly deadlines: Deadlines<DeadlineEvent>;
+  /** The expiry of each loaded session. Its timer has another once the member has sent a request. */
+  readonly inheritedSessions: WeakMap<Deadline<DeadlineEvent>, number>;
   readonly retention: Deadline<DeadlineEvent>;
   /** The groups that the current retention check has not visited yet. */
   retentionSweep: Iterator<Group> | undefined;
@@ -94,6 +96,7 @@ export function createPartitionState(
     bytesByPrefix: new PrefixBytes(),
     transactionGroups: new Map(),
     deadlines: new Deadlines(),
+    inheritedSessions: new WeakMap(),
     retention: new Deadline({ type: 'retention' }),
     retentionSweep: undefined,
     waiters: new Map(),

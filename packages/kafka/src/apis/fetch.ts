@@ -141,6 +141,8 @@ export const fetch = {
         rack: { type: 'string', versions: '16+', nullable: '16+', default: null },
       },
     },
+    /** A StreamBus extension: the broker has lost its controller. The records are valid, but the partitions may have more. */
+    isUnconfirmed: { type: 'boolean', versions: '12+', tag: 10_000, tagged: '12+', default: false, optional: true },
   },
 } as const;
 

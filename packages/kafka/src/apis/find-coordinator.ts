@@ -30,6 +30,8 @@ export const findCoordinator = {
         errorMessage: { type: 'string', versions: '4+', nullable: '4+' },
       },
     },
+    /** A StreamBus extension: the broker has lost its controller. Other brokers may know newer coordinators. */
+    isUnconfirmed: { type: 'boolean', versions: '3+', tag: 10_000, tagged: '3+', default: false, optional: true },
   },
 } as const;
 

@@ -27,6 +27,8 @@ export const listOffsets = {
       },
     },
     timeoutMs: { type: 'int32', versions: '10+' },
+    /** A StreamBus extension: the broker first asks its controller whether it still leads. See `isUnconfirmed`. */
+    wantsConfirmation: { type: 'boolean', versions: '6+', tag: 10_000, tagged: '6+', default: false, optional: true },
   },
   response: {
     throttleTimeMs: { type: 'int32', versions: '2+' },
@@ -49,6 +51,8 @@ export const listOffsets = {
         },
       },
     },
+    /** A StreamBus extension: the broker has lost its controller. The partitions may have later offsets. */
+    isUnconfirmed: { type: 'boolean', versions: '6+', tag: 10_000, tagged: '6+', default: false, optional: true },
   },
 } as const;
 

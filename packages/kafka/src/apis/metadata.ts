@@ -30,6 +30,8 @@ export const metadata = {
         host: { type: 'string', versions: '0+' },
         port: { type: 'int32', versions: '0+' },
         rack: { type: 'string', versions: '1+', nullable: '1+', default: null },
+        /** A StreamBus extension: the broker is slow, so requests that any broker can handle should go to another. */
+        isDemoted: { type: 'boolean', versions: '9+', tag: 10_000, tagged: '9+', default: false, optional: true },
       },
     },
     clusterId: { type: 'string', versions: '2+', nullable: '2+', default: null },
@@ -64,6 +66,8 @@ export const metadata = {
     },
     clusterAuthorizedOperations: { type: 'int32', versions: '8-10', default: -2147483648 },
     errorCode: { type: 'int16', versions: '13+' },
+    /** A StreamBus extension: the broker has lost its controller. Other brokers may know newer leaders. */
+    isUnconfirmed: { type: 'boolean', versions: '9+', tag: 10_000, tagged: '9+', default: false, optional: true },
   },
 } as const;
 

@@ -73,7 +73,7 @@ export type ConnectFailure = (typeof connectFailures)[number];
  * - `stopped`: the peer is shutting down.
  * - `ended`: the peer closed the connection, as the system does when a process ends.
  * - `reset`: the peer's machine or a device on the path reset the connection.
- * - `silent`: nothing arrived for `idleTimeoutMs`.
+ * - `silent`: one of the nodes received nothing for its `idleTimeoutMs`.
  * - `replaced`: the peer has a newer connection, because it restarted or closed this one.
  * - `removed`: one of the nodes removed the other from its peers.
  * - `protocol`: one side broke the protocol or did not pause for a slow handler, or a handler threw; see the log.

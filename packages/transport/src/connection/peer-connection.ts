@@ -111,7 +111,11 @@ export class PeerConnection implements FrameSink {
       { tickMs, idleTimeoutMs: options.idleTimeoutMs },
       {
         onTick: () => this.#wantPing(),
-        onIdle: () => this.#fail('silent', `nothing arrived for ${options.idleTimeoutMs} ms`),
+        onIdle: () => {
+          // If only one direction has failed, the peer still receives, and learns that the outage is not new.
+          void this.close('silent');
+          dependencies.onDown('silent', `nothing arrived for ${options.idleTimeoutMs} ms`);
+        },
       },
     );
   }

@@ -46,6 +46,7 @@ await misuse('@streambus/server', {
     'KafkaServer().open': (t) => [router(t)],
     'KafkaServer().close': () => [0],
     'KafkaServer().disconnect': () => [address],
+    'KafkaServer().limitConnectionAge': () => [1000],
     RequestRouter: {
       args: (t) => [[listGroups], metrics.request, t.clock, 10_000],
       async use(own: RequestRouter, t) {

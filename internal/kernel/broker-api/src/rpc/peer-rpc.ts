@@ -1,4 +1,4 @@
-import { type Logger, type Outcome, reportIfProgrammingError } from '@streambus/runtime';
+import { type Deferred, defer, type Logger, type Outcome, reportIfProgrammingError } from '@streambus/runtime';
 import {
   type AnyChannel,
   type Codec,
@@ -51,6 +51,8 @@ export class PeerRpc {
   #removeHandler: (() => void) | undefined;
   #unsubscribe: () => void = () => {};
   readonly #upListeners = new Set<(id: number) => void>();
+  /** The responses that other brokers wait for. */
+  readonly #open = new Set<Deferred<Chunks>>();
 
   constructor(logger: Logger) {
     this.#logger = logger;
@@ -90,13 +92,27 @@ export class PeerRpc {
     this.#handler = handler;
     this.#removeHandler?.();
     this.#removeHandler = this.#messenger?.handle(this.channel, async (from, [request], { signal }) => {
+      const response = defer<Chunks>();
+      this.#open.add(response);
       try {
-        return await handler(from, request as Uint8Array, signal);
+        handler(from, request as Uint8Array, signal).then(response.resolve, response.reject);
+        return await response.promise;
       } catch (thrown) {
         reportIfProgrammingError(thrown);
         throw thrown;
+      } finally {
+        this.#open.delete(response);
       }
     });
+  }
+
+  /** Fails the requests of other brokers that are being handled, so that they retry elsewhere. The handlers continue. */
+  failOpenRequests(): void {
+    const details = { retriable: true, outcome: 'unknown' } as const;
+    for (const response of this.#open)
+      response.reject(
+        new BrokerError('BROKER_PEER_UNREACHABLE', 'this broker is cut off from the controller', details),
+      );
   }
 
   /** Fails all open requests. */

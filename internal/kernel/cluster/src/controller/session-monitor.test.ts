@@ -2,8 +2,9 @@ import { type CommandFields, createMetadataStateMachine, type MetadataStateMachi
 import type { RaftNodeListener } from '@streambus/raft-node';
 import { silentLogger } from '@streambus/runtime';
 import { createManualClock, type ManualClock } from '@streambus/runtime/testing';
-import type { TransportListener } from '@streambus/transport';
+import type { PeerDownReason, TransportListener } from '@streambus/transport';
 import { describe, expect, it } from 'vitest';
+import type { ContactReport } from '../session/peer-contacts.ts';
 import { SessionMonitor } from './session-monitor.ts';
 
 const sessionTimeoutMs = 3000;
@@ -18,20 +19,24 @@ class Bench {
   readonly signals: (AbortSignal | undefined)[] = [];
   /** What the next fencings end with. */
   readonly failures: Error[] = [];
+  /** By broker, for those without a connection. */
+  readonly lastContactMs = new Map<number, number>();
+  readonly reports = new Map<number, ContactReport>();
   #peers: TransportListener = {};
   #node: RaftNodeListener = () => {};
   readonly controller: SessionMonitor;
 
-  constructor({ connected = [2, 3] }: { readonly connected?: readonly number[] } = {}) {
-    for (const id of [1, 2, 3]) this.register(id, `first-${id}`);
+  constructor({ connected = [2, 3], voters = [1, 2, 3] } = {}) {
+    for (const id of voters) this.register(id, `first-${id}`);
     const { clock, machine } = this;
+    for (const id of voters) if (!connected.includes(id)) this.lastContactMs.set(id, clock.monotonicMs());
     this.controller = new SessionMonitor(
       { nodeId: 1, sessionTimeoutMs },
       {
         clock,
         logger: silentLogger,
         node: {
-          status: () => ({ role: 'follower' }) as never,
+          status: () => ({ role: 'follower', members: { voters } }) as never,
           subscribe: (listener) => {
             this.#node = listener;
             return () => {};
@@ -42,7 +47,11 @@ class Bench {
             this.#peers = listener;
             return () => {};
           },
-          connectedPeers: () => connected.map((id) => ({ id, incarnation: 1, features: 0 })),
+        },
+        contacts: {
+          isConnected: (id) => !this.lastContactMs.has(id),
+          lastContactMs: (id) => this.lastContactMs.get(id) ?? clock.monotonicMs(),
+          survey: async () => new Map(this.reports),
         },
         store: {
           get state() {
@@ -69,12 +78,20 @@ class Bench {
     this.#node({ type: 'role', role: yes ? 'leader' : 'follower', term: 1 as never });
   }
 
+  /** @param silentMs - by broker */
+  report(from: number, silentMs: Record<number, number>): void {
+    const times = Object.entries(silentMs).map(([id, ms]) => [Number(id), this.clock.monotonicMs() - ms] as const);
+    this.reports.set(from, { controllerId: 1, lastContactMs: new Map(times) });
+  }
+
   up(id: number): void {
+    this.lastContactMs.delete(id);
     this.#peers.onPeerUp?.({ id, incarnation: 1, features: 0 });
   }
 
-  down(id: number): void {
-    this.#peers.onPeerDown?.(id, 'silent');
+  down(id: number, reason: PeerDownReason = 'reset'): void {
+    this.lastContactMs.set(id, this.clock.monotonicMs() - (reason === 'silent' ? sessionTimeoutMs : 0));
+    this.#peers.onPeerDown?.(id, reason);
   }
 
   gone(id: number): void {
@@ -104,7 +121,7 @@ describe('the session monitor of the controller', () => {
     expect([bench.status(2), bench.status(3)]).toEqual(['fenced', 'active']);
   });
 
-  it('fences a silent broker after the session timeout, unless it reconnects', async () => {
+  it('fences a disconnected broker after the session timeout, unless it reconnects', async () => {
     const bench = new Bench();
     bench.leads(true);
     bench.down(2);
@@ -125,7 +142,7 @@ describe('the session monitor of the controller', () => {
     expect(bench.status(1)).toBe('active');
   });
 
-  it('grants full session timeouts when it becomes the controller, except to processes that have exited', async () => {
+  it('grants full session timeouts when it becomes the controller and gets no reports, except to processes that have exited', async () => {
     const bench = new Bench({ connected: [] });
     bench.gone(2);
     await bench.clock.advance(10 * sessionTimeoutMs);
@@ -135,6 +152,42 @@ describe('the session monitor of the controller', () => {
     expect(bench.asked).toEqual([2]);
     await bench.clock.advance(1);
     expect(bench.asked).toEqual([2, 3]);
+  });
+
+  it('counts the session timeout from the last contact, not from the end of the connection', async () => {
+    const bench = new Bench();
+    bench.leads(true);
+    await bench.clock.advance(sessionTimeoutMs);
+    bench.down(2, 'silent');
+    expect(bench.asked).toEqual([2]);
+  });
+
+  it('fences the former controller as soon as the others find it silent too', async () => {
+    const bench = new Bench();
+    bench.leads(true);
+    await bench.clock.advance(1000);
+    bench.report(3, { 2: 0 });
+    bench.down(2, 'silent');
+    await bench.clock.advance(200);
+    expect(bench.asked).toEqual([]);
+    bench.report(3, { 2: sessionTimeoutMs });
+    await bench.clock.advance(50);
+    expect(bench.asked).toEqual([2]);
+  });
+
+  it.each([
+    ['another voter had later contact with it', [3, 4, 5], { 2: 2500 }, 500],
+    ['a voter that does not report may have been its controller', [3, 4], { 2: 3000, 5: 2000 }, 1000],
+    ['no majority reports', [3], { 2: 3000, 4: 3000, 5: 3000 }, 3000],
+  ])('waits for the lease of a broker if %s', async (_, connected, silentMs, waitMs) => {
+    const bench = new Bench({ connected, voters: [1, 2, 3, 4, 5] });
+    await bench.clock.advance(2 * sessionTimeoutMs);
+    for (const id of connected) bench.report(id, silentMs);
+    bench.leads(true);
+    await bench.clock.advance(waitMs - 1);
+    expect(bench.asked).toEqual([]);
+    await bench.clock.advance(1);
+    expect(bench.asked).toContain(2);
   });
 
   it('retries after a failure', async () => {

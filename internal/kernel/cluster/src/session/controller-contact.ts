@@ -14,7 +14,7 @@ export interface ControllerContactDependencies {
 /**
  * Periodically asks the controller whether this broker's metadata is current. A broker that is fenced after losing
  * contact does not learn of the new leaders. But the controller elects them only after the session timeout, so a broker
- * that got a response within that time still leads its partitions.
+ * that got a response within that time has not been fenced for its silence. This is the broker's lease.
  */
 export class ControllerContact {
   readonly #dependencies: ControllerContactDependencies;
@@ -38,8 +38,12 @@ export class ControllerContact {
    * partitions then.
    */
   get isLost(): boolean {
-    const { transport, clock } = this.#dependencies;
-    return transport !== undefined && clock.monotonicMs() - this.#lastResponseMs >= this.#sessionTimeoutMs;
+    return this.#dependencies.transport !== undefined && this.remainingMs <= 0;
+  }
+
+  /** The time until the contact is lost, unless the controller responds. */
+  get remainingMs(): number {
+    return this.#lastResponseMs + this.#sessionTimeoutMs - this.#dependencies.clock.monotonicMs();
   }
 
   stop(): void {

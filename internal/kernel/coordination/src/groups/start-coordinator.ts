@@ -12,6 +12,7 @@ import type { Closers } from '@streambus/runtime';
 import type { BrokerConfig, BrokerPorts } from '@streambus/settings';
 import { limits, memoryBudgetsOf } from '@streambus/settings';
 import { createOffsetsLog, type OffsetsLogDependencies } from '../state-topics/offsets-log.ts';
+import { followFormerLeases } from './former-leases.ts';
 import { createGroupTopics } from './group-topics.ts';
 
 export interface GroupsDependencies extends BrokerPorts {
@@ -35,6 +36,7 @@ export function startCoordinator(
 ): GroupCoordinator {
   const ending = new AbortController();
   const topics = createGroupTopics(store, ending.signal);
+  const formerLeases = followFormerLeases(config.brokerSessionTimeoutMs, store, clock);
   const coordinator = createGroupCoordinator(
     {
       partitionCount: config.offsetsTopicNumPartitions,
@@ -54,11 +56,15 @@ export function startCoordinator(
       topics,
       settingsOf: groupSettings,
       shareState,
-      offsetsLog: createOffsetsLog({ topic: offsetsTopicName, store, partitions, contact, clock }, ending.signal),
+      offsetsLog: createOffsetsLog(
+        { topic: offsetsTopicName, store, partitions, contact, clock, formerLeaseMs: formerLeases.remainingMs },
+        ending.signal,
+      ),
     },
   );
   closers.add(() => {
     topics.stop();
+    formerLeases.stop();
     ending.abort(new BrokerError('BROKER_STOPPING', 'the broker is stopping'));
     return coordinator.close();
   });

@@ -40,6 +40,7 @@ export interface OffsetsLogDependencies {
   readonly partitions: Pick<PartitionManager, 'lookup'>;
   /** Whether other brokers may have become leaders of the partitions without this broker knowing. */
   readonly contact: { readonly isLost: boolean };
+  readonly formerLeaseMs?: OffsetsLog['formerLeaseMs'];
   readonly clock: Clock;
 }
 
@@ -49,7 +50,7 @@ export interface OffsetsLogDependencies {
  * @param ending - aborts waiting calls; their records may be stored nevertheless
  */
 export function createOffsetsLog(
-  { topic, store, partitions, contact, clock }: OffsetsLogDependencies,
+  { topic, store, partitions, contact, formerLeaseMs = () => 0, clock }: OffsetsLogDependencies,
   ending: AbortSignal,
 ): OffsetsLog {
   const leading = (index: number): Partition => {
@@ -66,6 +67,7 @@ export function createOffsetsLog(
       return store.state.topics.get(topic)?.partitions.length;
     },
     isLeader: (index) => !contact.isLost && partitions.lookup(topic, index).kind === 'leading',
+    formerLeaseMs,
     async append(index, records, transaction) {
       const partition = leading(index);
       const bytes = encodeOffsetsRecords(records, clock.wallTimeMs(), transaction);

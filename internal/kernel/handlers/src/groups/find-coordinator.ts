@@ -15,6 +15,7 @@ type Services = Pick<
   | 'logger'
   | 'store'
   | 'elections'
+  | 'isolation'
   | 'coordinator'
   | 'offsetsTopic'
   | 'shareStates'
@@ -42,10 +43,11 @@ export function findCoordinatorHandler(services: Services): Handler<typeof apis.
       const coordinators = keys.map((key, index) =>
         find(services, context, request.keyType, key, refusals[index] ?? problem),
       );
+      const isUnconfirmed = services.isolation?.isUnconfirmed === true;
       const [first] = coordinators;
-      if (context.apiVersion >= 4 || first === undefined) return { coordinators };
+      if (context.apiVersion >= 4 || first === undefined) return { coordinators, isUnconfirmed };
       const { errorCode: code, errorMessage, nodeId, host, port } = first;
-      return { errorCode: code, errorMessage, nodeId, host, port };
+      return { errorCode: code, errorMessage, nodeId, host, port, isUnconfirmed };
     },
   };
 }

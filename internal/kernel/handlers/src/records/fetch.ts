@@ -38,7 +38,16 @@ import { preferredReplica } from './preferred-replica.ts';
 
 type Services = Pick<
   BrokerServices,
-  'authorizer' | 'config' | 'clock' | 'random' | 'store' | 'elections' | 'partitions' | 'meters' | 'stopping'
+  | 'authorizer'
+  | 'config'
+  | 'clock'
+  | 'random'
+  | 'store'
+  | 'elections'
+  | 'isolation'
+  | 'partitions'
+  | 'meters'
+  | 'stopping'
 >;
 
 type TopicInput = FetchResponseInput['responses'][number];
@@ -165,6 +174,7 @@ async function fetch(
         sessionId: plan.sessionId,
         responses: respond(unresolvedLast(responses)),
         nodeEndpoints: hints.nodeEndpoints,
+        isUnconfirmed: services.isolation?.isUnconfirmed === true,
       };
     }
     releaseBuffers(pass);

@@ -13,8 +13,9 @@ import { mapLimited } from '@streambus/runtime';
 import type { Handler } from '@streambus/server';
 import { mapElements } from '../responses/map-elements.ts';
 import type { BrokerServices } from '../services/services.ts';
+import { catchUpWithElections } from './catch-up.ts';
 
-type Services = Pick<BrokerServices, 'authorizer' | 'clock' | 'store' | 'partitions'>;
+type Services = Pick<BrokerServices, 'authorizer' | 'clock' | 'store' | 'partitions' | 'isolation' | 'stopping'>;
 
 type PartitionInput = ListOffsetsResponseInput['topics'][number]['partitions'][number];
 type PartitionRequest = ListOffsetsRequest['topics'][number]['partitions'][number];
@@ -59,6 +60,11 @@ export function listOffsetsHandler(services: Services): Handler<typeof apis.list
       const isolation = isolationLevel === readCommitted ? 'committed' : undefined;
       const bound = request.replicaId === debuggingReplicaId ? 'logEnd' : isolation;
       const isKnown = isolationLevel === readUncommitted || isolationLevel === readCommitted;
+      // A leader that was moved, and not fenced, has its lease until it learns of that.
+      const isUnconfirmed =
+        request.wantsConfirmation === true && services.isolation?.state === 'confirmed'
+          ? !(await catchUpWithElections(services))
+          : services.isolation?.isUnconfirmed === true;
       const topics = await mapElements(services.clock, distinctTopics(request.topics), async ({ name, partitions }) => {
         if (!services.authorizer.allows(context, 'describe', 'topic', name)) {
           const refused = partitions.map(({ partitionIndex }) =>
@@ -77,7 +83,7 @@ export function listOffsetsHandler(services: Services): Handler<typeof apis.list
           ),
         };
       });
-      return { topics };
+      return { topics, isUnconfirmed };
     },
   };
 }

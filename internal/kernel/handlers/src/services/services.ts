@@ -1,5 +1,5 @@
 import type { PeerRpc } from '@streambus/broker-api';
-import type { PendingElections } from '@streambus/cluster';
+import type { Isolation, PendingElections } from '@streambus/cluster';
 import type { Coordinators } from '@streambus/coordination';
 import type { MetadataStore } from '@streambus/metadata';
 import type { ClusterDisks, PartitionManager, ReplicaPositions, TopicConfigs } from '@streambus/partitions';
@@ -27,6 +27,8 @@ export interface BrokerServices extends Coordinators {
   /** Undefined if delegation tokens are switched off. */
   readonly delegationTokens?: DelegationTokens | undefined;
   readonly elections: Pick<PendingElections, 'settled' | 'isLost'>;
+  /** Undefined for a single broker. */
+  readonly isolation?: Pick<Isolation, 'state' | 'isUnconfirmed'> | undefined;
   readonly lostBrokers: LostBrokers;
   readonly topicConfigs: TopicConfigs;
   readonly brokerConfigs: BrokerConfigs;

@@ -206,11 +206,18 @@ function resumeLeases(
   session.held.add(share);
   const { claimed, unsent } = partition;
   if (claimed === undefined && unsent === undefined) return;
-  partition.claimed = undefined;
-  partition.unsent = undefined;
+  if (partition.resuming?.share === share) return;
+  const resuming = { share };
+  partition.resuming = resuming;
   if (claimed !== undefined) share.claim(session.memberId, claimed, clock.monotonicMs());
   if (unsent !== undefined) share.deliveries.takeBack(session.memberId, unsent);
-  void share.changed().catch(fallbackTo(undefined));
+  // Later leases follow this change in the log, so the member receives none before it is stored.
+  void share.changed().then(() => {
+    if (partition.resuming !== resuming) return;
+    partition.resuming = undefined;
+    partition.claimed = undefined;
+    if (partition.unsent === unsent) partition.unsent = undefined;
+  }, fallbackTo(undefined));
 }
 
 /** Acquires records that are loaded, within the available memory. */
@@ -277,8 +284,8 @@ async function storeAcquired(services: ShareServices, session: ShareSession, one
     takeBack(session, [one]);
     one.acquired = [];
     one.records = [];
-    if (share.isOver) one.partition.unsent = acquired;
-    else one.error = fetchErrorOf(error);
+    if (!share.isOver) one.error = fetchErrorOf(error);
+    else if (share.claim !== undefined) one.partition.unsent = [...(one.partition.unsent ?? []), ...acquired];
   } else if (clock.monotonicMs() - startedMs > longStoreMs) {
     // The member measures its lock duration from the time of the response.
     const renewed = acquired.map((range) => ({ ...range, acknowledgeTypes: [acknowledgeTypes.renew] }));

@@ -38,8 +38,13 @@ export function updatePartitions(services: ShareServices, session: ShareSession,
   for (const key of partitions.keys()) if (!next.has(key)) partitions.delete(key);
   for (const [key, partition] of next) {
     const known = partitions.get(key);
-    if (known !== undefined) known.claimed = partition.claimed;
-    else {
+    if (known === partition) continue;
+    if (known !== undefined) {
+      known.claimed = partition.claimed;
+      known.resuming = undefined;
+      // The claim covers them, and the member may have acquired them again.
+      known.unsent = undefined;
+    } else {
       partitions.set(key, partition);
       services.sharePartitions.refresh({ groupId, ...partition });
     }

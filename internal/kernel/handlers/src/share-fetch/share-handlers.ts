@@ -19,7 +19,7 @@ export function shareFetchHandlers(
 ): readonly Handler[] {
   const sessions = new ShareSessions(
     () => services.config.groupShareMaxShareSessions,
-    services.stopping,
+    () => services.stopping.aborted || services.isolation?.state === 'isolated',
     services.clock,
   );
   const sharePartitions = new SharePartitions({ ...services, deadLetters: new DeadLetters(services) });

@@ -14,10 +14,12 @@ export interface SessionPartition {
   readonly partition: number;
   /** The error in the last response for this partition. */
   reportedError?: ErrorName;
-  /** The offsets whose leases the member has claimed, until the partition is loaded. */
+  /** The offsets whose leases the member has claimed, until the result is stored. */
   claimed?: readonly number[] | undefined;
   /** Records that were not sent, because the leader epoch ended. The next one may have their leases. */
   unsent?: readonly AcquiredRecords[] | undefined;
+  /** The leader epoch that is storing the result of `claimed` and `unsent`. If it fails, the next one applies them again. */
+  resuming?: { readonly share: SharedPartition } | undefined;
 }
 
 /** The partitions that one member of a share group reads from this broker, remembered between its requests. */
@@ -48,14 +50,14 @@ export interface ShareSession {
 /** The share sessions of a broker (KIP-932). A session ends with its connection. */
 export class ShareSessions {
   readonly #maxSessions: () => number;
-  readonly #stopping: AbortSignal;
+  readonly #closesConnections: () => boolean;
   readonly #clock: Clock;
   readonly #sessions = new Map<string, ShareSession>();
 
-  /** @param stopping - aborted when the broker stops: the connections that close then are not crashes of members */
-  constructor(maxSessions: () => number, stopping: AbortSignal, clock: Clock) {
+  /** @param closesConnections - whether the broker is stopping or isolated: the connections that close then are not crashes of members */
+  constructor(maxSessions: () => number, closesConnections: () => boolean, clock: Clock) {
     this.#clock = clock;
-    this.#stopping = stopping;
+    this.#closesConnections = closesConnections;
     this.#maxSessions = maxSessions;
   }
 
@@ -96,7 +98,7 @@ export class ShareSessions {
       state: 'open',
       stopWatching: () => connection.removeEventListener('abort', onClosed),
     };
-    const onClosed = (): void => this.close(session, this.#stopping.aborted ? 'stopping' : 'crashed');
+    const onClosed = (): void => this.close(session, this.#closesConnections() ? 'dismissed' : 'crashed');
     connection.addEventListener('abort', onClosed, { once: true });
     this.#sessions.set(text, session);
     return session;
@@ -113,14 +115,14 @@ export class ShareSessions {
   }
 
   /** Ends a session, and releases the records that its member has acquired. */
-  close(session: ShareSession, cause: 'left' | 'crashed' | 'stopping'): void {
+  close(session: ShareSession, cause: 'left' | 'crashed' | 'dismissed'): void {
     const text = keyOf(session.groupId, session.memberId);
     if (this.#sessions.get(text) !== session) return;
     this.#sessions.delete(text);
     session.state = 'closed';
     session.stopWatching();
     for (const partition of session.held) {
-      const mayGoOn = cause === 'stopping' || (cause === 'crashed' && session.isBehindProxy === true);
+      const mayGoOn = cause === 'dismissed' || (cause === 'crashed' && session.isBehindProxy === true);
       if (mayGoOn && partition.claim !== undefined) continue;
       const isCrash = cause === 'crashed' && !partition.isOver;
       partition.deliveries.releaseMember(session.memberId, isCrash ? 'crashed' : 'left', this.#clock.monotonicMs());

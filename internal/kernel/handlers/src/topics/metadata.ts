@@ -29,6 +29,7 @@ type Services = Pick<
   | 'store'
   | 'authorizer'
   | 'elections'
+  | 'isolation'
   | 'lostBrokers'
   | 'topics'
   | 'partitions'
@@ -63,14 +64,16 @@ export function metadataHandler(services: Services): Handler<typeof apis.metadat
       const failures = await createMissing(services, config.autoCreateTopicsEnable ? missing : [], context);
       // A topic that another client has just created is listed once it can be used.
       await services.partitions.opened(wanted.topics.flatMap((topic) => nameOf(store.state, topic) ?? []));
-      await services.elections.settled();
+      // An isolated broker learns of no election.
+      if (services.isolation?.state !== 'isolated') await services.elections.settled();
       // A request for all topics omits those that were deleted meanwhile.
       const topics = wantsAll ? wanted.topics.filter(({ name }) => store.state.topics.has(name ?? '')) : wanted.topics;
       const permitted = asked.includeTopicAuthorizedOperations;
       return {
-        brokers: brokerEndpoints(services, context, (id) => services.lostBrokers.isListedFor(context.software, id)),
+        brokers: describeBrokers(services, context),
         clusterId,
         controllerId: config.nodeId,
+        isUnconfirmed: services.isolation?.isUnconfirmed === true,
         topics: [...(await describeTopics(services, topics, context, failures, permitted)), ...wanted.refused],
         ...(asked.includeClusterAuthorizedOperations && {
           clusterAuthorizedOperations: clusterOperations(authorizer, context),
@@ -78,6 +81,13 @@ export function metadataHandler(services: Services): Handler<typeof apis.metadat
       };
     },
   };
+}
+
+function describeBrokers(services: Services, context: RequestContext): MetadataResponseInput['brokers'] {
+  const { lostBrokers, store } = services;
+  return brokerEndpoints(services, context, (id) => lostBrokers.isListedFor(context.software, id)).map((endpoint) =>
+    store.state.brokers.get(endpoint.nodeId)?.demotion === undefined ? endpoint : { ...endpoint, isDemoted: true },
+  );
 }
 
 async function describableTopics(

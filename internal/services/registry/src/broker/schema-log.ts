@@ -38,6 +38,10 @@ export function createSchemaLog(context: RegistryContext, compression: Compressi
     get isLeader() {
       return partitions.lookup(schemasTopicName, 0).kind === 'leading';
     },
+    get isUnconfirmed() {
+      if (context.isolation?.isUnconfirmed !== true) return false;
+      return store.state.topics.get(schemasTopicName)?.partitions[0]?.replicas.length !== 1;
+    },
     async endOffset() {
       if (!store.state.topics.has(schemasTopicName)) {
         // Another broker may have created the topic, and acknowledged a schema, before this one has heard of it.

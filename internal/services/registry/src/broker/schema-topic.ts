@@ -12,6 +12,7 @@ export type RegistryContext = Pick<
   | 'clusterId'
   | 'version'
   | 'config'
+  | 'isolation'
   | 'logger'
   | 'partitions'
   | 'peers'

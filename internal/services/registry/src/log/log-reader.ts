@@ -181,7 +181,7 @@ export class LogReader {
     const isApplied = await this.#applied(end, this.#isLoaded ? this.#timeoutMs : loadingFactor * this.#timeoutMs);
     if (isApplied) this.#isLoaded = true;
     else if (!this.#isLoaded) refuse('TIMED_OUT', 'the topic _schemas is still being read');
-    return isApplied;
+    return isApplied && this.#log.isUnconfirmed !== true;
   }
 
   /** Resolves when all records before an offset are applied. @returns false if that takes too long */

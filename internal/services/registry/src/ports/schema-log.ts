@@ -32,6 +32,8 @@ export interface SchemaChunk {
 export interface SchemaLog {
   /** Whether this broker leads the partition at the moment. Requests that write are forwarded if it does not. */
   readonly isLeader: boolean;
+  /** Whether the partition may have a leader that this broker does not know, with records beyond `endOffset`. */
+  readonly isUnconfirmed?: boolean;
   /**
    * Reads all records from the first one, and then each new one.
    *

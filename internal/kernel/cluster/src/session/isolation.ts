@@ -1,0 +1,140 @@
+import type { PeerRpc } from '@streambus/broker-api';
+import type { RaftNode } from '@streambus/raft-node';
+import type { Clock, Logger, Timer } from '@streambus/runtime';
+import type { KafkaServer } from '@streambus/server';
+import type { ControllerContact } from './controller-contact.ts';
+import type { ContactReport, PeerContacts } from './peer-contacts.ts';
+
+/**
+ * - `confirmed`: the broker has its lease from the controller.
+ * - `unconfirmed`: the lease has ended, so other brokers may lead its partitions.
+ * - `isolated`: it also cannot reach the controller, or enough voters to elect one without it.
+ * - `no-majority`: it knows that there is no controller, which could have replaced it.
+ */
+type IsolationState = 'confirmed' | 'unconfirmed' | 'isolated' | 'no-majority';
+
+/** Isolation takes two checks in a row. The controller elects new leaders between them, and a paused broker reconnects. */
+const checkIntervalMs = 100;
+
+/**
+ * The age at which a client's connection is closed. It is short at first, because librdkafka may need two closed
+ * connections to ask another broker. It grows, because clients that keep returning have found no other broker.
+ */
+const connectionAgeMs = { least: 300, most: 3_000 };
+
+export interface IsolationDependencies {
+  readonly node: Pick<RaftNode, 'status'>;
+  readonly contact: Pick<ControllerContact, 'isLost' | 'remainingMs'>;
+  readonly contacts: Pick<PeerContacts, 'isConnected' | 'exited' | 'survey'>;
+  readonly server: Pick<KafkaServer, 'limitConnectionAge'>;
+  readonly peers: Pick<PeerRpc, 'failOpenRequests'>;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+/**
+ * Sends clients to other brokers while this one is cut off, by closing their connections. It cannot tell a majority that
+ * continues without it from one that has lost power, so it serves the clients that return (decision 311).
+ */
+export class Isolation {
+  readonly #dependencies: IsolationDependencies;
+  /** Applies while the lease has ended. */
+  #state: Exclude<IsolationState, 'confirmed'> = 'unconfirmed';
+  #wasCutOff = false;
+  /** Set from the first isolation until the lease is renewed. */
+  #isolatedSinceMs: number | undefined;
+  #reports: ReadonlyMap<number, ContactReport> = new Map();
+  #isSurveying = false;
+  #timer: Timer | undefined;
+
+  constructor(dependencies: IsolationDependencies) {
+    this.#dependencies = dependencies;
+    this.#check();
+  }
+
+  get state(): IsolationState {
+    return this.#dependencies.contact.isLost ? this.#state : 'confirmed';
+  }
+
+  /** Whether this broker's metadata and the ends of its logs may be out of date. */
+  get isUnconfirmed(): boolean {
+    const { state } = this;
+    return state === 'unconfirmed' || state === 'isolated';
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+  }
+
+  #check(): void {
+    const { contact, clock } = this.#dependencies;
+    if (contact.isLost) this.#checkWithoutLease();
+    else {
+      this.#enter('unconfirmed');
+      this.#wasCutOff = false;
+      this.#isolatedSinceMs = undefined;
+      this.#reports = new Map();
+    }
+    this.#timer = clock.setTimer(Math.max(checkIntervalMs, contact.remainingMs), () => this.#check());
+  }
+
+  #checkWithoutLease(): void {
+    const { server, peers, clock } = this.#dependencies;
+    const controller = this.#locateController();
+    if (controller !== 'connected') void this.#survey();
+    const isCutOff = controller === 'beyond-reach' || controller === 'possibly-beyond-reach';
+    const isIsolated = isCutOff && this.#wasCutOff;
+    this.#wasCutOff = isCutOff;
+    if (!isIsolated) {
+      // A majority that is lost now may have replaced this broker while it was isolated.
+      this.#enter(controller === 'none' && this.#isolatedSinceMs === undefined ? 'no-majority' : 'unconfirmed');
+      return;
+    }
+    this.#enter('isolated');
+    this.#isolatedSinceMs ??= clock.monotonicMs();
+    const { least, most } = connectionAgeMs;
+    server.limitConnectionAge(Math.min(most, Math.max(least, (clock.monotonicMs() - this.#isolatedSinceMs) / 2)));
+    // Brokers that still reach this one wait here on behalf of their own clients.
+    if (controller === 'beyond-reach') peers.failOpenRequests();
+  }
+
+  #locateController(): 'connected' | 'beyond-reach' | 'possibly-beyond-reach' | 'none' | 'unknown' {
+    const { node, contacts } = this.#dependencies;
+    const { nodeId, leader, members } = node.status();
+    const isReachable = (id: number): boolean => id === nodeId || contacts.isConnected(id);
+    if (isReachable(leader)) return 'connected';
+    const exited = contacts.exited();
+    const others = members.voters.filter((id) => id !== nodeId && !exited.includes(id));
+    const isMajority = ({ length }: readonly number[]): boolean => length > members.voters.length / 2;
+    // Only voters are asked for their controller, because a learner remembers a lost one.
+    const reportOf = (id: number): ContactReport | undefined => (isReachable(id) ? this.#reports.get(id) : undefined);
+    const controllers = others.flatMap((id) => reportOf(id)?.controllerId ?? []);
+    if (controllers.some((id) => !isReachable(id))) return 'beyond-reach';
+    if (isMajority(others.filter((id) => !isReachable(id)))) return 'possibly-beyond-reach';
+    return controllers.length > 0 || isMajority(others.filter((id) => reportOf(id) === undefined)) ? 'unknown' : 'none';
+  }
+
+  async #survey(): Promise<void> {
+    if (this.#isSurveying) return;
+    const { contact, contacts } = this.#dependencies;
+    this.#isSurveying = true;
+    const reports = await contacts.survey();
+    this.#isSurveying = false;
+    if (contact.isLost) this.#reports = reports;
+  }
+
+  #enter(state: Exclude<IsolationState, 'confirmed'>): void {
+    if (state === this.#state) return;
+    const { server, logger } = this.#dependencies;
+    if (state === 'isolated') {
+      logger.warn(
+        {},
+        'this broker is cut off from the controller: it closes client connections, so that clients ask other brokers',
+      );
+    } else if (this.#state === 'isolated') {
+      server.limitConnectionAge(undefined);
+      logger.info({}, 'this broker is no longer cut off, and keeps client connections open');
+    }
+    this.#state = state;
+  }
+}
