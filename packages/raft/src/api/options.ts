@@ -53,6 +53,12 @@ export interface RaftOptions {
    */
   readonly asyncStorageWrites?: boolean;
   /**
+   * With `asyncStorageWrites`: keeps the state machine of a node with a slow disk current. Committed entries are
+   * returned before this node has stored them, and a follower tells the leader where its log ends without waiting for
+   * a write. The caller must not persist a state, or take a snapshot, ahead of the stored log. Default false.
+   */
+  readonly applyBeforeStored?: boolean;
+  /**
    * Maximum bytes of entries in one append message. A single larger entry is still sent. Default 1 MiB. etcd:
    * MaxSizePerMsg.
    */

@@ -1,7 +1,7 @@
 import { assert } from '@streambus/runtime';
 import type { SnapshotStatus } from '../api/raft.ts';
 import { type Entry, payloadBytes } from '../types/entry.ts';
-import { asIndex, type LogIndex, maxIndex, minIndex } from '../types/identifiers.ts';
+import { asIndex, type LogIndex, maxIndex, minIndex, zeroIndex } from '../types/identifiers.ts';
 import { SendWindow, type WindowLimits } from './send-window.ts';
 
 export interface FlowLimits extends WindowLimits {
@@ -17,7 +17,7 @@ export type Allowance = 'entries' | 'emptyAppend' | 'nothing';
  *
  * ```text
  * from                  event                                         to
- * probing               an acknowledgement                            streaming
+ * probing               an acknowledgement, or a matching position    streaming
  * streaming             a rejection, or the member is unreachable     probing
  * probing, streaming    the entries that it needs are compacted       awaiting a snapshot
  * awaiting a snapshot   the transport reports the result              probing
@@ -98,8 +98,11 @@ export class Streaming implements Transitions {
    * shows whether the whole window was lost.
    */
   #allowanceWhenFull: Allowance = 'emptyAppend';
+  /** An index that the member has reported and may not have stored. A probe from a `match` of 0 would need a snapshot. */
+  readonly #reported: LogIndex;
 
-  constructor(match: LogIndex, limits: FlowLimits) {
+  constructor(match: LogIndex, limits: FlowLimits, reported: LogIndex = zeroIndex) {
+    this.#reported = reported;
     this.window = new SendWindow(limits);
     this.#limits = limits;
     this.#anchor = match;
@@ -139,7 +142,7 @@ export class Streaming implements Transitions {
   }
 
   onUnreachable(match: LogIndex): Flow {
-    return new Probing(match, this.#limits);
+    return new Probing(maxIndex(match, this.#reported), this.#limits);
   }
 }
 

@@ -136,6 +136,12 @@ export class Replica {
     return this.#announcedCommit < minIndex(commit, flow.anchor) ? 'storedWithOldCommit' : 'stored';
   }
 
+  /** The member has the log up to `index`, perhaps only in memory. That ends a probe, and counts for no quorum. */
+  received(index: LogIndex): void {
+    if (this.#flow.state !== 'probe' || index < this.#match) return;
+    this.#continueWith(new Streaming(index, this.#limits, index));
+  }
+
   /** The member lacks the position at `index`, and its log cannot match above `bound`. */
   rejected(index: LogIndex, bound: LogIndex): Outcome {
     if (index <= this.#match && this.#match <= this.#ambiguousUpTo) this.#match = guessBelow(index, zeroIndex, bound);

@@ -6,6 +6,7 @@ import type { LogWindow } from './log-window.ts';
 /** The options that decide when committed entries are released. */
 export interface ApplyLimits {
   readonly asyncStorageWrites: boolean;
+  readonly applyBeforeStored?: boolean;
   readonly maxCommittedBytesPerReady: number;
 }
 
@@ -117,10 +118,11 @@ export class ApplyFeed {
 
   /**
    * A synchronous caller stores a batch before it applies it. Two threads have no such order, and a crash could leave
-   * the state machine ahead of the log, so there an entry waits until it is durable.
+   * the state machine ahead of the log, so there an entry waits until it is durable, unless the caller allows that.
    */
   get #releaseLimit(): LogIndex {
     const { commit } = this.#log;
-    return this.#limits.asyncStorageWrites ? minIndex(commit, this.#log.durable) : commit;
+    const { asyncStorageWrites, applyBeforeStored } = this.#limits;
+    return asyncStorageWrites && !applyBeforeStored ? minIndex(commit, this.#log.durable) : commit;
   }
 }

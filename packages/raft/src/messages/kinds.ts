@@ -44,6 +44,8 @@ interface Heartbeat extends Envelope<'heartbeat'> {
 }
 
 export interface HeartbeatResponse extends Envelope<'heartbeatResponse'> {
+  /** The end of the sender's log, stored or not. It promises nothing, and only spares the leader its probe. */
+  readonly last?: Position | undefined;
   readonly readRound: Uint8Array;
 }
 

@@ -29,8 +29,10 @@ export function fromWire(wire: Message): Incoming {
         : { kind: 'appendAccepted', term, from, matchIndex: index };
     case MessageType.heartbeat:
       return { kind: 'heartbeat', term, from, commit: wire.commit, readRound: wire.context };
-    case MessageType.heartbeatResponse:
-      return { kind: 'heartbeatResponse', term, from, readRound: wire.context };
+    case MessageType.heartbeatResponse: {
+      const last = index === 0 ? undefined : { index, term: logTerm };
+      return { kind: 'heartbeatResponse', term, from, readRound: wire.context, last };
+    }
     case MessageType.snapshot:
       return { kind: 'snapshot', term, from, snapshot: wire.snapshot };
     case MessageType.vote:
@@ -103,7 +105,11 @@ function fieldsOf(message: Exclude<Outgoing, { kind: 'append' | 'appendAccepted'
     case 'heartbeat':
       return { commit: message.commit, context: message.readRound };
     case 'heartbeatResponse':
-      return { context: message.readRound };
+      return {
+        context: message.readRound,
+        index: message.last?.index ?? zeroIndex,
+        logTerm: message.last?.term ?? zeroTerm,
+      };
     case 'snapshot':
       return { snapshot: message.snapshot };
     case 'vote':

@@ -21,6 +21,7 @@ describe('settings', () => {
       probeTimeoutTicks: 0,
       maxPendingReads: 4096,
       asyncStorageWrites: false,
+      applyBeforeStored: false,
       checkQuorum: true,
       preVote: true,
       guardCommitted: false,

@@ -1,4 +1,5 @@
 import { assert } from '@streambus/runtime';
+import type { Position } from '../log/position.ts';
 import { toMembership } from '../membership/membership.ts';
 import type { Append, LeaderMessage } from '../messages/kinds.ts';
 import type { NodeState } from '../node/node-state.ts';
@@ -27,11 +28,18 @@ export function handleLeaderMessage(node: NodeState, message: LeaderMessage): vo
     takeEntries(node, follower, message);
   } else if (message.kind === 'heartbeat') {
     node.log.raiseCommit(message.commit);
-    node.send(from, { kind: 'heartbeatResponse', readRound: message.readRound });
+    node.send(from, { kind: 'heartbeatResponse', readRound: message.readRound, last: positionToReport(node) });
   } else {
     if (message.snapshot !== undefined) takeSnapshot(node, message.snapshot);
     node.send(from, { kind: 'appendAccepted', matchIndex: node.log.commit });
   }
+}
+
+/** Each report can open a new window of appends, so a disk that hangs must end them. */
+const maxUnstoredEntries = 4096;
+
+function positionToReport({ log, settings }: NodeState): Position | undefined {
+  return settings.applyBeforeStored && log.lastIndex - log.durable <= maxUnstoredEntries ? log.lastPosition : undefined;
 }
 
 /** Election Safety is violated. A peer causes this, so it is not an assertion. */
@@ -50,7 +58,7 @@ function takeEntries(node: NodeState, follower: Follower, append: Append): void 
   const { from, previousIndex, previousTerm, entries, leaderCommit } = append;
   if (contradictsCommitted(log, append)) {
     refuseLeader(node, follower);
-  } else if (previousIndex < log.commit) {
+  } else if (previousIndex < log.commit && !takesOverlap(node, append)) {
     // The position may be compacted here. Committed entries match every leader's, so it can continue after them.
     node.send(from, { kind: 'appendAccepted', matchIndex: log.commit });
   } else if (log.contains(previousIndex, previousTerm)) {
@@ -64,6 +72,12 @@ function takeEntries(node: NodeState, follower: Follower, append: Append): void 
     node.logger.debug({ index: previousIndex, logTerm: previousTerm, hint: hint.index }, 'raft refused an append');
     node.send(from, { kind: 'appendRejected', rejectedIndex: previousIndex, hint });
   }
+}
+
+/** The leader would send the new entries again, but only after a response, which waits for the disk. */
+function takesOverlap({ log, settings }: NodeState, { previousIndex, previousTerm, entries }: Append): boolean {
+  const hasNewEntries = previousIndex + entries.length > log.commit;
+  return settings.applyBeforeStored && hasNewEntries && log.contains(previousIndex, previousTerm);
 }
 
 /** InstallSnapshot (section 5.1). */

@@ -40,7 +40,11 @@ export function handleResponse(node: NodeState, leader: Leader, response: Follow
 /** Updates what the leader knows, and sends nothing. */
 function learnFrom(node: NodeState, leader: Leader, sender: Replica, response: FollowerResponse): Finding {
   const { lastIndex } = node.log;
-  if (response.kind === 'heartbeatResponse') return sender.answeredHeartbeat(leader.clock, lastIndex);
+  if (response.kind === 'heartbeatResponse') {
+    const { last } = response;
+    if (last !== undefined && node.log.contains(last.index, last.term)) sender.received(last.index);
+    return sender.answeredHeartbeat(leader.clock, lastIndex);
+  }
   if (response.kind === 'appendRejected') return learnFromRejection(node, sender, response);
   if (response.matchIndex <= lastIndex) return learnFromAcknowledgement(node, leader, sender, response.matchIndex);
   reportFollowerAhead(node, response);
