@@ -71,6 +71,19 @@ export interface RaftNodeOptions {
    * each causes a warning.
    */
   readonly strict?: boolean;
+  /**
+   * Whether a leader transfers its leadership when its disk, process or link is much slower than those of the other
+   * voters. Give the same value to every node. Default true.
+   */
+  readonly replacesSlowLeader?: boolean;
+  /**
+   * Applies committed entries before this node has stored them, so that its own slow disk delays neither its proposals
+   * nor its read barriers. A majority has stored them, but after a crash this node may have to receive them again.
+   *
+   * The node waits for its disk at a membership change, when it is 4,096 entries ahead, when the disk is full, and when
+   * a write takes five election timeouts. Default false.
+   */
+  readonly applyBeforeStored?: boolean;
   /** Readers waiting in `readBarrier`. Further readers are refused at once. Default 100,000. */
   readonly maxWaitingReads?: number;
   /**

@@ -8,6 +8,7 @@ import {
   MessageType,
   type NodeId,
   namesMember,
+  type Raft,
   RaftError,
   type SoftState,
 } from '@streambus/raft';
@@ -15,6 +16,7 @@ import { type Random, randomUuid, StreamBusError, toError } from '@streambus/run
 import type { PeerFailure } from '@streambus/transport';
 import { DiskWatch } from '../election/disk-watch.ts';
 import { EagerElection } from '../election/eager-election.ts';
+import { SlowLeaderWatch } from '../election/slow-leader-watch.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { ReportProblem } from '../errors/report-problem.ts';
 import { ConditionWaiters } from '../membership/condition-waiters.ts';
@@ -30,8 +32,15 @@ import type { SnapshotExchange } from '../snapshots/snapshot-exchange.ts';
 import { createSnapshotFollowers } from '../snapshots/snapshot-followers.ts';
 import { type SnapshotThresholds, Snapshotter } from '../snapshots/snapshotter.ts';
 import { AppliedState, type AppliedStateDependencies } from './applied-state.ts';
+import { ApplyGate } from './apply-gate.ts';
 import { CommitNotices } from './commit-notices.ts';
 import { ReadBarriers } from './read-barriers.ts';
+
+/** A node stops applying ahead of a disk whose write takes this many election timeouts. */
+const hungElectionTimeouts = 5;
+
+/** With this many batches waiting for the disk, messages that would only add a response to them are dropped. */
+const maxPendingBatches = 1024;
 
 /** The components that the loop drives, and its callbacks. */
 export interface CoreLoopDependencies extends AppliedStateDependencies {
@@ -64,6 +73,10 @@ export interface CoreLoopDependencies extends AppliedStateDependencies {
   readonly stallAfterTicks: number;
   /** Time after a disk stall during which this node starts no election. */
   readonly trustAfterTicks: number;
+  readonly tickIntervalMs: number;
+  readonly replacesSlowLeader: boolean;
+  readonly applyBeforeStored: boolean;
+  readonly isFull: () => boolean;
   /** The error for new proposals; undefined while this node accepts them. */
   readonly refusal: () => RaftNodeError | undefined;
   readonly incarnation: Uint8Array;
@@ -89,6 +102,8 @@ export class CoreLoop {
   readonly #state: AppliedState;
   readonly #router: ProposalRouter;
   readonly #diskWatch: DiskWatch;
+  readonly #applyGate: ApplyGate | undefined;
+  readonly #slowLeader: SlowLeaderWatch | undefined;
   readonly #notices: CommitNotices;
   readonly #election: EagerElection;
   readonly #founding: FoundingGuard;
@@ -123,6 +138,7 @@ export class CoreLoop {
       isStrict: parts.isStrict,
       observer,
       capture: () => this.#state.capture(),
+      untilStored: (index) => this.#applyGate?.untilStored(index),
       onDurable: (index, sizeBytes) => parts.emit({ type: 'snapshot', index, sizeBytes }),
       onBroken: (error) => this.#fail(error),
     });
@@ -134,6 +150,23 @@ export class CoreLoop {
       refusalOf: (sender) => this.#refusalOf(sender),
     });
     this.#diskWatch = new DiskWatch(parts);
+    if (parts.applyBeforeStored) {
+      const hungTicks = hungElectionTimeouts * parts.responseTimeoutTicks;
+      this.#applyGate = new ApplyGate({
+        isDiskWorking: () => !parts.isFull() && this.#diskWatch.waitTicks < hungTicks,
+        apply: (batch) => this.#state.add(batch),
+      });
+    }
+    if (parts.replacesSlowLeader && parts.network !== undefined) {
+      this.#slowLeader = new SlowLeaderWatch({
+        ...parts,
+        network: parts.network,
+        electionTimeoutTicks: parts.responseTimeoutTicks,
+        members: () => this.members,
+        diskMs: () => this.#diskWatch.delayMs,
+        isDiskSlow: () => this.#diskWatch.waitTicks > 2,
+      });
+    }
     this.#notices = new CommitNotices({
       send: (message) => parts.network?.send(message),
       onHeld: () => this.scheduleTurn(),
@@ -191,14 +224,18 @@ export class CoreLoop {
       isMember: (id: NodeId) => this.#isMember(id),
       isRemoved: () => this.removal.seemsRemoved(),
       removedAt: (id: NodeId) => this.#removedAt(id),
+      takesPings: this.#slowLeader !== undefined,
     };
     network?.start(identity, state, {
       onMessage: (message) => {
         if (message.type === MessageType.append || message.type === MessageType.heartbeat) this.removal.onLeader();
         if (isVoteRequest(message) && this.#founding.abstains) return;
+        if (this.#diskWatch.pending >= maxPendingBatches && onlyAsksForResponse(message, raft)) return;
+        this.#router.onMessage(message);
         this.#enterSoon(() => this.#step(message));
       },
       onForward: (from, message) => this.#enterSoon(() => this.#onForward(from, message)),
+      onPing: (from, message) => this.#slowLeader?.receive(from, message),
       onUp: (id) => this.#onPeerUp(id),
       onRefused: (...refused) => this.enter(() => this.#onRefused(...refused)),
       onForeign: (...foreign) => this.enter(() => this.#founding.onForeign(...foreign)),
@@ -263,6 +300,7 @@ export class CoreLoop {
       // those flags to choose a successor.
       this.#resignIfStalled();
       if (!this.#founding.abstains) this.#parts.raft.tick();
+      this.#slowLeader?.onTick();
       this.reads.onTick();
       if (this.#router.onTick()) this.scheduleTurn();
       this.exchange.onTick();
@@ -289,6 +327,7 @@ export class CoreLoop {
   end(): void {
     this.#ended = true;
     this.#election.stop();
+    this.#applyGate?.end();
     this.#parts.network?.stop();
   }
 
@@ -397,6 +436,7 @@ export class CoreLoop {
   }
 
   #onPeerUp(id: NodeId): void {
+    this.#slowLeader?.onPeerUp(id);
     // The peer ignored everything that was sent before it accepted this node.
     this.enter(() => this.#parts.raft.reportUnreachable(id));
     this.#election.consider();
@@ -462,7 +502,7 @@ export class CoreLoop {
 
   #route(message: Message): void {
     if (message.to === localAppendThread) this.#append(message);
-    else if (message.to === localApplyThread) this.#state.add(message);
+    else if (message.to === localApplyThread) (this.#applyGate ?? this.#state).add(message);
     else this.#deliver([message]);
   }
 
@@ -471,6 +511,9 @@ export class CoreLoop {
     proposals.onAppended(entries);
     const startMs = clock.monotonicMs();
     this.#diskWatch.begin();
+    this.#slowLeader?.onAppended(entries);
+    const firstIndex = snapshot?.metadata.index ?? entries[0]?.index;
+    if (firstIndex !== undefined) this.#applyGate?.beginWrite(firstIndex);
     if (responses.some((message) => isGrant(message, this.#parts.raft.id))) this.#election.yield();
     const hardState: HardState | undefined = term > 0 || vote > 0 || commit > 0 ? { term, vote, commit } : undefined;
     if (snapshot !== undefined) this.#state.replaceThrough(snapshot.metadata.index);
@@ -478,6 +521,7 @@ export class CoreLoop {
       this.#diskWatch.end();
       if (entries.length > 0) observer.onAppend?.(clock.monotonicMs() - startMs, entries.length);
       this.enter(() => {
+        if (firstIndex !== undefined) this.#applyGate?.endWrite();
         if (snapshot !== undefined) this.#state.onInstalled(snapshot.metadata.index);
         this.#deliver(responses);
       });
@@ -532,6 +576,7 @@ export class CoreLoop {
     this.waiters.look();
     this.#election.consider();
     this.#router.onLeader(next.leader);
+    this.#slowLeader?.onLeaderChange();
     this.reads.repeat();
     this.reads.ask();
     this.scheduleTurn();
@@ -560,6 +605,13 @@ function guardFounding(parts: CoreLoopDependencies): FoundingGuard {
     logger,
     report: parts.report,
   });
+}
+
+/** Whether a message brings no new term, entries or commit index. Its sender repeats it until the response arrives. */
+function onlyAsksForResponse({ type, term, index, entries, commit }: Message, raft: Raft): boolean {
+  if (type !== MessageType.append || term > raft.term) return type === MessageType.preVote;
+  const last = index + entries.length;
+  return index > raft.lastIndex || (last <= raft.lastIndex && Math.min(commit, last) <= raft.commit);
 }
 
 function isVoteRequest({ type }: Message): boolean {

@@ -7,7 +7,13 @@ import type { RaftNode } from '../api/raft-node.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { ReportProblem } from '../errors/report-problem.ts';
 import { catchUp } from '../membership/catch-up.ts';
-import { chooseHeir, leavingVoters, misnamedChange, toConfChange } from '../membership/membership-changes.ts';
+import {
+  chooseHeir,
+  leavingVoters,
+  misnamedChange,
+  preconditionsOf,
+  toConfChange,
+} from '../membership/membership-changes.ts';
 import type { PeerNetwork } from '../peers/peer-network.ts';
 import type { PendingProposals } from '../proposals/pending-proposals.ts';
 import type { ReplicaStorage } from '../storage/replica-storage.ts';
@@ -59,7 +65,8 @@ export class MembershipCalls {
     const isReachable = (id: NodeId): boolean => id === raft.id || this.#dependencies.network?.isConnected(id) === true;
     const heir = chooseHeir(changes, { leader: raft.leader, members: loop.members, isReachable, progress });
     if (heir !== undefined) await this.#handOver(heir, changes, signal);
-    const appended = this.#dependencies.proposals.addChange(change, signal);
+    const checked = { ...change, ...preconditionsOf(changes, this.#dependencies.settings.bootstrapQuorum === 'all') };
+    const appended = this.#dependencies.proposals.addChange(checked, signal);
     loop.scheduleTurn();
     await appended;
     return loop.settledMembers.wait(signal);

@@ -26,7 +26,7 @@ import { signalOf, synchronous } from '../api/call-options.ts';
 import type { RaftNodeEvent, RaftNodeListener } from '../api/events.ts';
 import type { MembershipChange } from '../api/membership.ts';
 import type { ProposeOptions, RaftNode } from '../api/raft-node.ts';
-import type { OpenSessionOptions, Session, SessionId, SessionProposal } from '../api/session.ts';
+import type { OpenSessionOptions, Session, SessionId, SessionProposal, SessionStamp } from '../api/session.ts';
 import type { RaftNodePhase, RaftNodeStatus } from '../api/status.ts';
 import { Slab } from '../bytes/slab.ts';
 import { RaftNodeError, type RaftNodeErrorCode, removedError } from '../errors/errors.ts';
@@ -164,7 +164,10 @@ export class Replica implements RaftNode {
     if (options !== undefined) checkFields('propose', options, proposeRules);
     const session = options?.session;
     const bytes = session === undefined ? encodePlain(this.#slab, data) : encodeStamped(this.#slab, session, data);
-    const result = await this.#explainAbort(this.#submit(bytes, data.length, options?.signal), options?.signal);
+    const result = await this.#explainAbort(
+      this.#submit(bytes, data.length, options?.signal, session && { ...session }),
+      options?.signal,
+    );
     return result.data;
   }
 
@@ -187,7 +190,8 @@ export class Replica implements RaftNode {
       // The id of a session is the index of the entry that opened it.
       id: index as number as SessionId,
       maxOutstanding,
-      propose: (stamp, data, attempt) => this.#submit(encodeStamped(this.#slab, stamp, data), data.length, attempt),
+      propose: (stamp, data, attempt) =>
+        this.#submit(encodeStamped(this.#slab, stamp, data), data.length, attempt, stamp),
       close: async (id, attempt) => {
         await this.#submit(encodeClose(this.#slab, id), 0, attempt);
       },
@@ -270,11 +274,16 @@ export class Replica implements RaftNode {
     return () => this.#listeners.delete(listener);
   }
 
-  #submit(bytes: Uint8Array, ownBytes: number, signal: AbortSignal | undefined): Promise<ProposalResponse> {
+  #submit(
+    bytes: Uint8Array,
+    ownBytes: number,
+    signal: AbortSignal | undefined,
+    stamp?: SessionStamp,
+  ): Promise<ProposalResponse> {
     const { loop, storage } = this.#assertMember();
     const refusal = this.#refusal(storage);
     if (refusal !== undefined) throw refusal;
-    const result = this.#proposals.add(bytes, ownBytes, signal);
+    const result = this.#proposals.add(bytes, ownBytes, signal, stamp);
     loop.scheduleTurn();
     return result;
   }
@@ -371,6 +380,7 @@ export class Replica implements RaftNode {
         heartbeatTimeoutTicks: settings.heartbeatTimeoutTicks,
         applied: restored.index,
         asyncStorageWrites: true,
+        applyBeforeStored: settings.applyBeforeStored,
         disableProposalForwarding: true,
         guardCommitted: true,
         maxMessageBytes: Math.min(maxAppendBytes, this.#network?.maxPayloadBytes ?? maxAppendBytes),
@@ -403,6 +413,10 @@ export class Replica implements RaftNode {
       report: this.#report,
       random,
       responseTimeoutTicks: settings.electionTimeoutTicks,
+      tickIntervalMs: settings.tickIntervalMs,
+      replacesSlowLeader: settings.replacesSlowLeader,
+      applyBeforeStored: settings.applyBeforeStored,
+      isFull: () => this.#phase === 'full',
       stallAfterTicks: stallElectionTimeouts * settings.electionTimeoutTicks,
       trustAfterTicks: trustElectionTimeouts * settings.electionTimeoutTicks,
       refusal: () => this.#refusal(storage),

@@ -52,6 +52,8 @@ export function commonFields(): Schemas<CommonSettings> {
     maxLeaderWaitMs: z.optional(integer(0)),
     waitsForOutcome: z.optional(z.boolean()),
     strict: z.optional(z.boolean()),
+    replacesSlowLeader: z._default(z.boolean(), true),
+    applyBeforeStored: z._default(z.boolean(), false),
     maxWaitingReads: z._default(integer(1), 100_000),
     snapshotAfterEntries: z._default(integer(1), 20_000),
     snapshotAfterBytes: z._default(integer(1), 16 * mebibyte),

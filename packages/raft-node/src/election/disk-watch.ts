@@ -1,10 +1,23 @@
+import type { Clock, Logger } from '@streambus/runtime';
+
 /** When a leader's disk counts as stalled. */
 export interface DiskWatchOptions {
   /** An append that takes longer counts as a stall. */
   readonly stallAfterTicks: number;
   /** Time after a stall until the disk is trusted again, so that leadership does not flap. */
   readonly trustAfterTicks: number;
+  readonly tickIntervalMs: number;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  /** A full disk is logged as that. */
+  readonly isFull: () => boolean;
 }
+
+const warnAfterMs = 1000;
+const warnIntervalMs = 60_000;
+
+/** How long the duration of a finished append is reported, so that a slow disk also shows between rare writes. */
+const rememberedTicks = 5;
 
 /**
  * Watches how long appends take to become durable. A leader with a stalled disk cannot commit, but its heartbeats
@@ -15,8 +28,10 @@ export interface DiskWatchOptions {
  */
 export class DiskWatch {
   readonly #options: DiskWatchOptions;
-  /** The tick at which each append in progress began, oldest first. */
-  readonly #pendingSince: number[] = [];
+  /** When each append in progress began, oldest first. */
+  readonly #pendingSince: { readonly tick: number; readonly ms: number }[] = [];
+  #slowest = { durationMs: 0, untilTick: 0 };
+  #nextWarningMs = 0;
   #ticks = 0;
   #stalledUntil = 0;
 
@@ -26,19 +41,36 @@ export class DiskWatch {
 
   tick(): void {
     this.#ticks++;
-    const [oldest] = this.#pendingSince;
-    if (oldest === undefined || this.#ticks - oldest <= this.#options.stallAfterTicks) return;
+    this.#warnIfSlow();
+    if (this.waitTicks <= this.#options.stallAfterTicks) return;
     this.#stalledUntil = this.#ticks + this.#options.trustAfterTicks;
   }
 
   /** An append has begun. */
   begin(): void {
-    this.#pendingSince.push(this.#ticks);
+    this.#pendingSince.push({ tick: this.#ticks, ms: this.#options.clock.monotonicMs() });
   }
 
   /** The oldest append is durable. */
   end(): void {
+    const durationMs = this.#waitMs;
     this.#pendingSince.shift();
+    if (durationMs >= this.#slowestMs) this.#slowest = { durationMs, untilTick: this.#ticks + rememberedTicks };
+  }
+
+  /** The number of appends in progress. */
+  get pending(): number {
+    return this.#pendingSince.length;
+  }
+
+  /** The age of the oldest append in progress. */
+  get waitTicks(): number {
+    return this.#ticks - (this.#pendingSince[0]?.tick ?? this.#ticks);
+  }
+
+  /** How long appends take at present, counting the unfinished ones. */
+  get delayMs(): number {
+    return Math.max(this.#waitMs, this.#slowestMs);
   }
 
   /** Whether an append is in progress. */
@@ -49,5 +81,26 @@ export class DiskWatch {
   /** Whether the disk is stalled, or was until recently. */
   isStalled(): boolean {
     return this.#ticks < this.#stalledUntil;
+  }
+
+  get #waitMs(): number {
+    const [oldest] = this.#pendingSince;
+    return oldest === undefined ? 0 : this.#options.clock.monotonicMs() - oldest.ms;
+  }
+
+  get #slowestMs(): number {
+    return this.#ticks < this.#slowest.untilTick ? this.#slowest.durationMs : 0;
+  }
+
+  #warnIfSlow(): void {
+    const { tickIntervalMs, clock, logger, isFull } = this.#options;
+    // An append can begin just before a tick.
+    if ((this.waitTicks - 1) * tickIntervalMs < warnAfterMs || isFull()) return;
+    if (clock.monotonicMs() < this.#nextWarningMs) return;
+    this.#nextWarningMs = clock.monotonicMs() + warnIntervalMs;
+    logger.warn(
+      { waitMs: Math.round(this.#waitMs) },
+      'the disk is slow or hangs: a write of the Raft log has not finished',
+    );
   }
 }

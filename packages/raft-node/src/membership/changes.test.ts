@@ -231,9 +231,11 @@ describe('a membership change', () => {
     let proposed = 0;
     const status = () => ({ progress, hardState: { commit }, confState: members([1, 2, 3], [4]) });
     const raft = { id: 1, role: 'leader', lastIndex: commit, status, proposeConfChange: () => proposed++ };
-    const result = new LeaderAppender(raft as unknown as Raft, (id) => connected.includes(id)).change(
-      toConfChange(changes(text)),
-    );
+    const result = new LeaderAppender(
+      raft as unknown as Raft,
+      (id) => connected.includes(id),
+      () => undefined,
+    ).change(toConfChange(changes(text)));
     expect(proposed === 1 ? 'appended' : showError(result)).toBe(expected);
   });
 });

@@ -89,6 +89,19 @@ export function misnamedChange(
   return undefined;
 }
 
+/** The nodes that {@link misnamedChange} requires to be members, and not to be voters. */
+export function preconditionsOf(
+  changes: readonly MembershipChange[],
+  promotesOnlyLearners: boolean,
+): { readonly members: readonly NodeId[]; readonly nonVoters: readonly NodeId[] } {
+  const idsOf = (wanted: MembershipChange['type']): NodeId[] =>
+    changes.filter(({ type }) => type === wanted).map(({ id }) => nodeId(id));
+  return {
+    members: [...idsOf('demote'), ...(promotesOnlyLearners ? idsOf('promote') : [])],
+    nonVoters: idsOf('addLearner'),
+  };
+}
+
 /** The state of the cluster before a change. */
 export interface Succession {
   readonly leader: NodeId;

@@ -1,9 +1,16 @@
-import { type ConfChangeV2, type LogIndex, logIndex } from '@streambus/raft';
-import { uvarintBytes, writeUvarint } from '@streambus/runtime';
+import { type ConfChangeV2, type LogIndex, logIndex, type NodeId, nodeId } from '@streambus/raft';
+import { joinBytes, uvarintBytes, writeUvarint } from '@streambus/runtime';
 import type { Slab } from '../bytes/slab.ts';
 import { VarintReader } from '../bytes/varint.ts';
 import { type RaftNodeErrorCode, raftNodeErrorCodes } from '../errors/errors.ts';
 import { decodeConfChangeV2, encodeConfChangeV2 } from '../wire/membership.ts';
+import { FieldReader, FieldWriter } from '../wire/protobuf.ts';
+
+/** A change, and what its proposer has checked. The leader checks that again, because another change may come first. */
+export interface CheckedChange extends ConfChangeV2 {
+  readonly members?: readonly NodeId[];
+  readonly nonVoters?: readonly NodeId[];
+}
 
 /**
  * Messages between a proposer and the leader.
@@ -18,7 +25,7 @@ import { decodeConfChangeV2, encodeConfChangeV2 } from '../wire/membership.ts';
  */
 export type ForwardMessage =
   | { readonly type: 'propose'; readonly batch: number; readonly data: readonly Uint8Array[] }
-  | { readonly type: 'change'; readonly batch: number; readonly change: ConfChangeV2 }
+  | { readonly type: 'change'; readonly batch: number; readonly change: CheckedChange }
   | { readonly type: 'appended'; readonly batch: number; readonly firstIndex: number; readonly term: number }
   | { readonly type: 'refused'; readonly batch: number; readonly code: RaftNodeErrorCode; readonly message: string }
   | SettleMessage;
@@ -45,7 +52,7 @@ export function encodeForward(message: ForwardMessage): Uint8Array {
     case 'propose':
       return encode(types.propose, [message.batch, message.data.length], message.data);
     case 'change':
-      return encode(types.change, [message.batch], [encodeConfChangeV2(message.change)]);
+      return encode(types.change, [message.batch], [encodeChange(message.change)]);
     case 'appended':
       return encode(types.appended, [message.batch, message.firstIndex, message.term], []);
     case 'refused': {
@@ -81,7 +88,7 @@ function read(slab: Slab, type: number | undefined, reader: VarintReader): Forwa
       return { type: 'propose', batch, data };
     }
     case types.change:
-      return { type: 'change', batch, change: decodeConfChangeV2(reader.take(reader.varint())) };
+      return { type: 'change', batch, change: decodeChange(reader.take(reader.varint())) };
     case types.appended:
       return { type: 'appended', batch, firstIndex: reader.varint(), term: reader.varint() };
     case types.refused: {
@@ -92,6 +99,27 @@ function read(slab: Slab, type: number | undefined, reader: VarintReader): Forwa
     default:
       throw new Error(`a forwarded message begins with ${type}; this version knows 0 to 5`);
   }
+}
+
+/** Protobuf fields after those of the change. Versions up to 0.3.0 skip them. */
+const membersField = 100;
+const nonVotersField = 101;
+
+function encodeChange(change: CheckedChange): Uint8Array {
+  const checks = new FieldWriter();
+  for (const id of change.members ?? []) checks.number(membersField, id);
+  for (const id of change.nonVoters ?? []) checks.number(nonVotersField, id);
+  return joinBytes([encodeConfChangeV2(change), checks.finish()]);
+}
+
+function decodeChange(bytes: Uint8Array): CheckedChange {
+  const members: NodeId[] = [];
+  const nonVoters: NodeId[] = [];
+  for (const reader = new FieldReader(bytes); reader.next(); ) {
+    if (reader.field === membersField) members.push(nodeId(reader.number));
+    else if (reader.field === nonVotersField) nonVoters.push(nodeId(reader.number));
+  }
+  return { ...decodeConfChangeV2(bytes), ...(members.length + nonVoters.length > 0 && { members, nonVoters }) };
 }
 
 function readText(reader: VarintReader): string {

@@ -12,7 +12,8 @@ import type { Peer } from '@streambus/transport';
  *   node of another cluster, and is not answered itself. `isNew` is true if the sender knows no committed entry.
  *   `addresses` are those of the sender's connected peers; the introduction is repeated when they change.
  *   `history` is the evidence that a guest needs (see `historyDigests`); older versions send none. `isProbe` is true
- *   if the sender only asks to be refused in case the receiver knows it with another storage.
+ *   if the sender only asks to be refused in case the receiver knows it with another storage. `takesPings` is
+ *   true if the sender responds to a {@link Ping}.
  * - `accept`: the sender accepts the receiver with this storage. `removedAt` is present if the entry at that index has
  *   removed the receiver from the cluster.
  * - `refuse`: the sender knows another storage of the receiver, or a later state of this one, and ignores its messages.
@@ -31,6 +32,7 @@ export type Introduction =
       readonly addresses?: readonly Peer[];
       readonly history?: readonly string[];
       readonly isProbe?: boolean;
+      readonly takesPings?: boolean;
     }
   | { readonly type: 'accept'; readonly removedAt?: number }
   | {
@@ -41,6 +43,20 @@ export type Introduction =
       readonly storageId?: string;
       readonly firstVoters?: readonly number[];
     };
+
+/**
+ * Measures a peer's delay. It shares the channel of introductions, and is sent only to peers with `takesPings`.
+ *
+ * - `ping`: `verdict` is the sender's view of the receiver as the leader of `term`; absent if it is not slow.
+ * - `pong`: `diskMs` is how long the sender's appends take.
+ */
+export type Ping =
+  | { readonly type: 'ping'; readonly id: number; readonly term: number; readonly verdict?: 'suspect' | 'slow' }
+  | { readonly type: 'pong'; readonly id: number; readonly diskMs: number };
+
+export function isPing(message: Introduction | Ping): message is Ping {
+  return message.type === 'ping' || message.type === 'pong';
+}
 
 /** A peer's reason to ignore this node. */
 export type Refusal = Extract<Introduction, { readonly type: 'refuse' }>;
@@ -54,6 +70,7 @@ const fieldRules = Object.entries({
   marks: is.arrayOf(is.string),
   history: is.arrayOf(is.string),
   removedAt: is.integer(),
+  diskMs: is.integer(),
 });
 
 /** Whether the fields of a received introduction have their declared types, which the JSON codec does not check. */

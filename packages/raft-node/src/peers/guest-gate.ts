@@ -23,6 +23,7 @@ const waitElectionTimeouts = 2;
 export class GuestGate {
   readonly #waitTicks: number;
   #leaderlessTicks = 0;
+  #unheardHeartbeats = 0;
 
   constructor(electionTimeoutTicks: number) {
     this.#waitTicks = waitElectionTimeouts * electionTimeoutTicks;
@@ -35,6 +36,11 @@ export class GuestGate {
   /** Notes a message of a peer that is not a guest. */
   onPeerMessage(type: MessageType): void {
     if (type === MessageType.heartbeat || type === MessageType.append) this.#leaderlessTicks = 0;
+  }
+
+  /** Notes a message of a guest without a shared history. @returns true once, when that keeps this node leaderless */
+  countUnheard(type: MessageType): boolean {
+    return type === MessageType.heartbeat && this.admits(type) && ++this.#unheardHeartbeats === this.#waitTicks;
   }
 
   admits(type: MessageType): boolean {

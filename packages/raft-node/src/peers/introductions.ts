@@ -24,6 +24,8 @@ export interface IntroductionsDependencies {
   readonly leader: () => NodeId;
   /** Whether this node knows no committed entry. */
   readonly isNew: () => boolean;
+  /** Whether this node responds to pings. */
+  readonly takesPings?: boolean;
   readonly addresses: AddressExchange;
   readonly knownPeers: KnownPeers;
   /** Whether this peer is a member as of the applied entries, and is not known to be removed by a later one. */
@@ -82,6 +84,9 @@ export class Introductions {
   #firstVoters: readonly number[];
   #ticksSinceMark = 0;
   #promisedAtMark = '';
+  #isMarking = false;
+  /** The latest write of marks of peers. */
+  #storingMarks: Promise<void> | undefined;
   #ticksSinceAddresses = 0;
   #sentAddresses: readonly Peer[];
 
@@ -106,6 +111,11 @@ export class Introductions {
   /** Whether both have accepted each other, and the peer knew no committed entry when it last introduced itself. */
   isNew(id: NodeId): boolean {
     return this.isIntroduced(id) && this.#connected.get(id)?.latest?.isNew === true;
+  }
+
+  /** Whether both have accepted each other, and the peer responds to pings. */
+  takesPings(id: NodeId): boolean {
+    return this.isIntroduced(id) && this.#connected.get(id)?.latest?.takesPings === true;
   }
 
   /** Whether this is a guest that belongs to no cluster yet. */
@@ -163,7 +173,7 @@ export class Introductions {
   /** Retries what has failed, and adds a mark if one is due. */
   onTick(): void {
     this.#learnCluster();
-    if (++this.#ticksSinceMark >= markTicks) void this.#mark();
+    if (++this.#ticksSinceMark >= markTicks && !this.#isMarking) void this.#mark();
     if (++this.#ticksSinceAddresses >= addressTicks) this.#passOnAddresses();
     for (const [id, acquaintance] of this.#connected) {
       const { unwritten, latest, isRefused } = acquaintance;
@@ -222,6 +232,7 @@ export class Introductions {
     const history = this.isIntroduced(to) ? [] : historyDigests(knownPeers, self, to);
     const state = {
       ...(isNew() && { isNew: true }),
+      ...(this.#parts.takesPings && { takesPings: true }),
       ...(history.length > 0 && { history }),
       ...(referred.length > 0 && !addresses.guests.has(to) && { addresses: referred }),
     };
@@ -252,6 +263,7 @@ export class Introductions {
     this.#ticksSinceMark = 0;
     const promised = this.#parts.promised();
     if (promised === this.#promisedAtMark) return;
+    this.#isMarking = true;
     try {
       await this.#parts.knownPeers.marks.add(this.#parts.newMark());
     } catch (err) {
@@ -261,6 +273,8 @@ export class Introductions {
         'cannot add a mark to the storage; until it can, an older copy of the directory may not be detected',
       );
       return;
+    } finally {
+      this.#isMarking = false;
     }
     this.#promisedAtMark = promised;
     this.#introduceAgain();
@@ -308,7 +322,7 @@ export class Introductions {
       return;
     }
     const mark = knownPeers.storageIdOf(from) === undefined ? undefined : marks?.at(-1);
-    if (mark !== undefined && mark !== knownMark) await this.#rememberMark(from, mark);
+    if (mark !== undefined && mark !== knownMark) this.#rememberMark(from, mark);
     if (this.#connected.get(from) !== acquaintance) return;
     this.#accept(from);
     if (!hasAccepted) this.#introduce(from, true);
@@ -322,17 +336,18 @@ export class Introductions {
       this.#parts.onForeign(from, firstVoters, this.#firstVoters);
   }
 
-  /** A full disk must not cut this node off: the earlier mark stays valid, and the peer's next mark is stored again. */
-  async #rememberMark(peer: NodeId, mark: string): Promise<void> {
-    try {
-      await this.#parts.knownPeers.marks.remember(peer, mark);
-    } catch (err) {
+  /** A full or slow disk must not cut this node off: the earlier mark stays valid, and the peer's next mark is stored again. */
+  #rememberMark(peer: NodeId, mark: string): void {
+    const storing = this.#parts.knownPeers.marks.remember(peer, mark);
+    if (storing === this.#storingMarks) return;
+    this.#storingMarks = storing;
+    storing.catch((err: unknown) => {
       reportIfProgrammingError(err);
       this.#parts.logger.warn(
         { peer, err },
         'cannot store the mark of a peer; until it can, an older copy of its directory may not be detected',
       );
-    }
+    });
   }
 
   #refuse(to: NodeId, acquaintance: Acquaintance, reason: Pick<Refusal, 'knownStorageId' | 'isOlderCopy'>): void {

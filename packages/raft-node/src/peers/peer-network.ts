@@ -10,7 +10,7 @@ import {
 import type { Logger } from '@streambus/runtime';
 import type { AnyChannel, Channel, PeerFailure, SendResult } from '@streambus/transport';
 import type { ForwardMessage } from '../messages/forward-message.ts';
-import { isWellFormed, type Refusal } from '../messages/introduction.ts';
+import { type Introduction, isPing, isWellFormed, type Ping, type Refusal } from '../messages/introduction.ts';
 import { maxPayloadBytes } from '../messages/message-limits.ts';
 import { channelOf, type RaftChannels, type RaftTransport } from '../messages/raft-channels.ts';
 import type { KnownPeers } from '../storage/known-peers.ts';
@@ -21,6 +21,7 @@ import { Introductions, type IntroductionsDependencies } from './introductions.t
 export interface PeerNetworkHandlers {
   onMessage(message: Message): void;
   onForward(from: NodeId, message: ForwardMessage): void;
+  onPing(from: NodeId, message: Ping): void;
   /** The peer is connected, and both nodes have accepted each other. */
   onUp(id: NodeId): void;
   /** See {@link IntroductionsDependencies.onRefused}. */
@@ -90,8 +91,10 @@ export class PeerNetwork {
       transport.receive(channels.snapshot, (from, bytes) =>
         this.#heard(from, MessageType.snapshot)?.onSnapshot(nodeId(from), bytes),
       ),
-      transport.receive(channels.introduction, (from, introduction) => {
-        if (isWellFormed(introduction)) this.#running?.introductions.receive(nodeId(from), introduction);
+      transport.receive(channels.introduction, (from, message: Introduction | Ping) => {
+        if (!isWellFormed(message)) return;
+        if (!isPing(message)) this.#running?.introductions.receive(nodeId(from), message);
+        else if (this.takesPings(nodeId(from))) this.#running?.handlers.onPing(nodeId(from), message);
       }),
     );
     const connected = new Set<number>();
@@ -119,7 +122,7 @@ export class PeerNetwork {
     identity: PeerNetworkIdentity,
     state: Pick<
       IntroductionsDependencies,
-      'leader' | 'isNew' | 'promised' | 'newMark' | 'isMember' | 'isRemoved' | 'removedAt'
+      'leader' | 'isNew' | 'promised' | 'newMark' | 'isMember' | 'isRemoved' | 'removedAt' | 'takesPings'
     >,
     handlers: PeerNetworkHandlers,
   ): void {
@@ -218,6 +221,15 @@ export class PeerNetwork {
     return this.#send(to, this.#parts.channels.forward, message);
   }
 
+  takesPings(id: NodeId): boolean {
+    return this.#running?.introductions.takesPings(id) === true && !this.isGuest(id);
+  }
+
+  sendPing(to: NodeId, message: Ping): void {
+    // The channel's public type names only introductions, but its codec takes any JSON.
+    this.#send(to, this.#parts.channels.introduction as Channel<Introduction | Ping>, message);
+  }
+
   sendSnapshot(to: NodeId, bytes: Uint8Array): SendResult {
     const { transport, channels } = this.#parts;
     return transport.send(to, channels.snapshot, bytes);
@@ -240,7 +252,16 @@ export class PeerNetwork {
   /** The handlers, if this kind of message is accepted from this node. */
   #heard(from: number, type: MessageType): PeerNetworkHandlers | undefined {
     const id = nodeId(from);
-    if (this.#running?.introductions.hears(id) !== true) return undefined;
+    if (this.#running?.introductions.hears(id) !== true) {
+      if (this.isGuest(id) && this.#gate.countUnheard(type)) {
+        const remedy = 'add it to peers, start one of the peers, or admit it with admitsUnknown';
+        this.#parts.logger.warn(
+          { peer: id },
+          `this node has no leader, and ignores node ${id}, which leads but is unknown: ${remedy}`,
+        );
+      }
+      return undefined;
+    }
     const { introductions, handlers } = this.#running;
     if (this.isGuest(id)) return this.#gate.admits(type) && introductions.isIntroduced(id) ? handlers : undefined;
     this.#gate.onPeerMessage(type);

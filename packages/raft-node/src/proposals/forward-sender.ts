@@ -13,9 +13,16 @@ export interface ForwardSenderDependencies {
   readonly firstBatch?: number;
 }
 
+/** The timeout is extended once for each such amount in transit: with the defaults, enough for 256 kbit/s. */
+const bytesPerTimeout = 32 * 1024;
+const maxExtensions = 60;
+
 interface Batch {
   readonly leader: NodeId;
   readonly proposals: readonly PendingProposal[];
+  readonly sizeBytes: number;
+  /** The time for sending this batch and those before it. */
+  transitTicks: number;
   ticks: number;
 }
 
@@ -24,6 +31,7 @@ export class ForwardSender {
   readonly #parts: ForwardSenderDependencies;
   readonly #batches = new Map<number, Batch>();
   #nextBatch: number;
+  #bytesInTransit = 0;
 
   constructor(parts: ForwardSenderDependencies) {
     this.#parts = parts;
@@ -38,13 +46,18 @@ export class ForwardSender {
       this.#parts.proposals.refuse(proposals, () => notLeader(message));
       return;
     }
-    this.#batches.set(number, { leader, proposals, ticks: 0 });
+    const sizeBytes = proposals.reduce((sum, { data }) => sum + data.length, 0);
+    this.#bytesInTransit += sizeBytes;
+    const extensions = Math.min(this.#bytesInTransit / bytesPerTimeout, maxExtensions);
+    const transitTicks = Math.floor(extensions * this.#parts.timeoutTicks);
+    this.#batches.set(number, { leader, proposals, sizeBytes, transitTicks, ticks: 0 });
   }
 
   onResponse(from: NodeId, message: ForwardResponse): void {
     const batch = this.#batches.get(message.batch);
     if (batch === undefined || batch.leader !== from) return;
     this.#batches.delete(message.batch);
+    this.#bytesInTransit -= batch.sizeBytes;
     const { proposals } = this.#parts;
     if (message.type === 'refused') {
       proposals.refuse(batch.proposals, () => new RaftNodeError(message.code, message.message, { retriable: true }));
@@ -60,23 +73,29 @@ export class ForwardSender {
     this.#giveUp(({ leader }) => leader === peer, `the connection with the leader, node ${peer}, was lost`);
   }
 
-  /** The leader has changed. The former leader gets one more tick to respond. */
+  /** The leader has changed. If another is known, the former leader gets one more tick to respond. */
   onLeader(leader: NodeId): void {
     for (const batch of this.#batches.values()) {
-      if (batch.leader !== leader) batch.ticks = Math.max(batch.ticks, this.#parts.timeoutTicks);
+      if (batch.leader === leader) continue;
+      batch.transitTicks = 0;
+      if (leader !== noNode) batch.ticks = Math.max(batch.ticks, this.#parts.timeoutTicks);
     }
   }
 
   onTick(): void {
     for (const batch of this.#batches.values()) batch.ticks++;
     const { timeoutTicks } = this.#parts;
-    this.#giveUp(({ ticks }) => ticks > timeoutTicks, 'the leader has not responded in time');
+    this.#giveUp(
+      ({ ticks, transitTicks }) => ticks > timeoutTicks + transitTicks,
+      'the leader has not responded in time',
+    );
   }
 
   #giveUp(isLost: (batch: Batch) => boolean, message: string): void {
     for (const [number, batch] of [...this.#batches]) {
       if (!isLost(batch)) continue;
       this.#batches.delete(number);
+      this.#bytesInTransit -= batch.sizeBytes;
       this.#parts.proposals.refuse(batch.proposals, () => {
         return new RaftNodeError('RAFT_NODE_LOST', message, { outcome: 'unknown', retriable: true });
       });

@@ -1,16 +1,17 @@
 import {
   ConfChangeType,
-  type ConfChangeV2,
   isProposalDropped,
   type LogIndex,
   logIndex,
   type NodeId,
+  namesMember,
   type ProgressStatus,
   type Raft,
   type RaftError,
   type Term,
 } from '@streambus/raft';
 import { RaftNodeError } from '../errors/errors.ts';
+import type { CheckedChange } from '../messages/forward-message.ts';
 
 /** The entries that proposals have become in the leader's log. */
 export interface Appended {
@@ -28,9 +29,14 @@ const maxPromotionLagEntries = 1000;
 export class LeaderAppender {
   readonly #raft: Raft;
   readonly #isConnected: (id: NodeId) => boolean;
+  readonly #problemOf: (id: NodeId) => string | undefined;
 
-  /** @param isConnected - whether that node and this one have accepted each other, or will once it is a member */
-  constructor(raft: Raft, isConnected: (id: NodeId) => boolean) {
+  /**
+   * @param isConnected - whether that node and this one have accepted each other, or will once it is a member
+   * @param problemOf - why a majority cannot rely on a connected node
+   */
+  constructor(raft: Raft, isConnected: (id: NodeId) => boolean, problemOf: (id: NodeId) => string | undefined) {
+    this.#problemOf = problemOf;
     this.#raft = raft;
     this.#isConnected = isConnected;
   }
@@ -39,7 +45,7 @@ export class LeaderAppender {
     return this.#append(data.length, () => this.#raft.propose(data));
   }
 
-  change(change: ConfChangeV2): Appended | RaftNodeError {
+  change(change: CheckedChange): Appended | RaftNodeError {
     return this.#refuseChange(change) ?? this.#append(1, () => this.#raft.proposeConfChange(change));
   }
 
@@ -57,9 +63,11 @@ export class LeaderAppender {
     return { firstIndex: logIndex(raft.lastIndex - count + 1), term: raft.term };
   }
 
-  #refuseChange({ changes }: ConfChangeV2): RaftNodeError | undefined {
+  #refuseChange({ changes, members = [], nonVoters = [] }: CheckedChange): RaftNodeError | undefined {
     const { progress, hardState, confState } = this.#raft.status();
     const voters = new Set<NodeId>(confState.voters);
+    const changed = members.find((id) => !namesMember(confState, id)) ?? nonVoters.find((id) => voters.has(id));
+    if (changed !== undefined) return overtaken(changed);
     for (const { type, nodeId } of changes) {
       const member = progress.get(nodeId);
       const isPromoted = type === ConfChangeType.addNode && member?.learner === true;
@@ -71,7 +79,8 @@ export class LeaderAppender {
       if (type === ConfChangeType.addNode) voters.add(nodeId);
       else if (type !== ConfChangeType.updateNode) voters.delete(nodeId);
     }
-    return this.#refuseVoters([...voters]);
+    const keepsVoters = voters.size === confState.voters.length && confState.voters.every((id) => voters.has(id));
+    return this.#refuseVoters([...voters]) ?? (keepsVoters ? undefined : this.#refuseUnreliable([...voters]));
   }
 
   /**
@@ -94,6 +103,22 @@ export class LeaderAppender {
     const message = `the voters would be ${voters.join(', ')}, of which ${away.join(', ')} are not connected: no majority would be left`;
     return new RaftNodeError('RAFT_NODE_NO_MAJORITY', message, { retriable: true });
   }
+
+  #refuseUnreliable(voters: readonly NodeId[]): RaftNodeError | undefined {
+    const problems = voters.flatMap((id) => {
+      const problem = this.#isConnected(id) ? this.#problemOf(id) : 'is not connected';
+      return id === this.#raft.id || problem === undefined ? [] : `node ${id} ${problem}`;
+    });
+    if (problems.length * 2 < voters.length || voters.length === 0) return undefined;
+    const message = `the voters would be ${voters.join(', ')}, but ${problems.join(', and ')}: no majority would be left`;
+    return new RaftNodeError('RAFT_NODE_NO_MAJORITY', message, { retriable: true });
+  }
+}
+
+function overtaken(id: NodeId): RaftNodeError {
+  return new RaftNodeError('RAFT_NODE_CHANGE_PENDING', `another membership change concerns node ${id}`, {
+    retriable: true,
+  });
 }
 
 function notMember(id: NodeId): RaftNodeError {

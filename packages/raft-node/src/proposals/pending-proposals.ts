@@ -1,6 +1,8 @@
-import { type ConfChangeV2, type Entry, EntryType, type LogIndex, type Term } from '@streambus/raft';
+import { type Entry, EntryType, type LogIndex, type Term } from '@streambus/raft';
 import { assert, type Clock } from '@streambus/runtime';
+import type { SessionStamp } from '../api/session.ts';
 import { RaftNodeError, type RaftNodeErrorCode } from '../errors/errors.ts';
+import type { CheckedChange } from '../messages/forward-message.ts';
 import { maxPayloadBytes, messageOverheadBytes } from '../messages/message-limits.ts';
 import type { ProposalResponse } from '../sessions/client-session.ts';
 import type { SessionRefusal } from '../sessions/session-table.ts';
@@ -32,14 +34,16 @@ export interface ProposalLimits {
 export interface PendingProposal {
   readonly data: Uint8Array;
   /** A membership change to propose instead of `data`, which then only counts for the size limit. */
-  readonly change: ConfChangeV2 | undefined;
+  readonly change: CheckedChange | undefined;
   readonly proposedMs: number;
+  /** Its place in a session, which all its attempts share. */
+  readonly stamp: SessionStamp | undefined;
   /** The term of its entry; undefined until it is known. */
   term: Term | undefined;
   /** Whether the promise is settled. The proposal still counts for the limits until its entry is applied. */
   settled: boolean;
-  readonly resolve: (result: ProposalResponse) => void;
-  readonly reject: (error: RaftNodeError) => void;
+  resolve: (result: ProposalResponse) => void;
+  reject: (error: RaftNodeError) => void;
   forgetSignal: (() => void) | undefined;
 }
 
@@ -65,6 +69,8 @@ export class PendingProposals {
   #arrived: PendingProposal[] = [];
   readonly #unplaced = new Set<PendingProposal>();
   readonly #placed = new Map<LogIndex, PendingProposal>();
+  /** Proposals of sessions that were aborted after they were sent, by {@link keyOf}. */
+  readonly #aborted = new Map<string, PendingProposal>();
   /** Results of entries that were applied while a proposal was unplaced, oldest first. */
   readonly #unclaimed = new Map<LogIndex, UnclaimedResult>();
   /** The last entry that was appended to this node's log since the start. */
@@ -91,23 +97,45 @@ export class PendingProposals {
   }
 
   /**
-   * Queues an encoded proposal.
+   * Queues an encoded proposal. A retry takes over an aborted attempt that is still in progress, because on a slow
+   * link a second copy would only queue behind the first.
+   *
    * @throws RaftNodeError `RAFT_NODE_QUEUE_FULL`, `RAFT_NODE_TOO_LARGE`, `RAFT_NODE_ABORTED`
    */
-  add(data: Uint8Array, ownBytes: number, signal: AbortSignal | undefined): Promise<ProposalResponse> {
+  add(
+    data: Uint8Array,
+    ownBytes: number,
+    signal: AbortSignal | undefined,
+    stamp?: SessionStamp,
+  ): Promise<ProposalResponse> {
+    const resumed = stamp !== undefined && this.#aborted.size > 0 ? this.#resume(keyOf(stamp), signal) : undefined;
+    if (resumed !== undefined) return resumed;
     this.#requireCapacity(data.length, ownBytes);
-    return this.#wait(data, undefined, signal);
+    return this.#wait(data, undefined, signal, stamp);
   }
 
   /** Queues a membership change. Its result is empty. @throws RaftNodeError as {@link add} */
-  addChange(change: ConfChangeV2, signal: AbortSignal | undefined): Promise<ProposalResponse> {
+  addChange(change: CheckedChange, signal: AbortSignal | undefined): Promise<ProposalResponse> {
     return this.#wait(noBytes, change, signal);
+  }
+
+  #resume(key: string, signal: AbortSignal | undefined): Promise<ProposalResponse> | undefined {
+    const proposal = this.#aborted.get(key);
+    if (proposal === undefined || signal?.aborted) return undefined;
+    this.#aborted.delete(key);
+    return new Promise((resolve, reject) => {
+      proposal.settled = false;
+      proposal.resolve = resolve;
+      proposal.reject = reject;
+      if (signal !== undefined) this.#listen(proposal, signal);
+    });
   }
 
   #wait(
     data: Uint8Array,
-    change: ConfChangeV2 | undefined,
+    change: CheckedChange | undefined,
     signal: AbortSignal | undefined,
+    stamp?: SessionStamp,
   ): Promise<ProposalResponse> {
     if (signal?.aborted) throw aborted(signal, 'rejected');
     return new Promise((resolve, reject) => {
@@ -116,6 +144,7 @@ export class PendingProposals {
         data,
         change,
         proposedMs,
+        stamp,
         term: undefined,
         settled: false,
         resolve,
@@ -321,6 +350,7 @@ export class PendingProposals {
         this.#reject(proposal, aborted(signal, 'rejected'));
       } else if (!proposal.settled) {
         proposal.settled = true;
+        if (proposal.stamp !== undefined) this.#aborted.set(keyOf(proposal.stamp), proposal);
         proposal.reject(aborted(signal, 'unknown'));
       }
     };
@@ -344,7 +374,12 @@ export class PendingProposals {
     this.#bytes -= proposal.data.length;
     assert(this.#bytes >= 0, 'a proposal has ended twice');
     proposal.forgetSignal?.();
+    if (proposal.settled && proposal.stamp !== undefined) this.#aborted.delete(keyOf(proposal.stamp));
   }
+}
+
+function keyOf({ id, sequence }: SessionStamp): string {
+  return `${id} ${sequence}`;
 }
 
 function lost(index: number, own: number | undefined, other: number): RaftNodeError {

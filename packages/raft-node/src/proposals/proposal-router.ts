@@ -1,8 +1,9 @@
-import { emptyBytes, logIndex, type NodeId, noNode, type Raft } from '@streambus/raft';
+import { emptyBytes, logIndex, type Message, type NodeId, noNode, type Raft } from '@streambus/raft';
 import { type Clock, upgradeNotice } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
-import type { ForwardMessage, ForwardRequest, ForwardResponse } from '../messages/forward-message.ts';
+import type { CheckedChange, ForwardRequest, ForwardResponse } from '../messages/forward-message.ts';
 import type { PeerNetwork } from '../peers/peer-network.ts';
+import { FollowerWatch } from './follower-watch.ts';
 import { ForwardSender } from './forward-sender.ts';
 import { type Appended, LeaderAppender } from './leader-appender.ts';
 import type { PendingProposal, PendingProposals } from './pending-proposals.ts';
@@ -36,28 +37,27 @@ export class ProposalRouter {
   readonly #parts: ProposalRouterDependencies;
   readonly #appends: LeaderAppender;
   readonly #sender: ForwardSender;
-  readonly #receiver: ForwardReceiver;
+  readonly #followers: FollowerWatch;
+  /** Tries a postponed membership change again. There is at most one; further ones are refused. */
+  #retryChange: (() => void) | undefined;
+  #ticksOfLeader = 0;
   /** The time of the first tick in a row without a reachable leader. */
   #leaderlessSinceMs: number | undefined;
 
   constructor(parts: ProposalRouterDependencies) {
-    const { raft, proposals, network, responseTimeoutTicks, refusal } = parts;
+    const { raft, proposals, network, responseTimeoutTicks } = parts;
     this.#parts = parts;
+    this.#followers = new FollowerWatch(raft, responseTimeoutTicks);
     this.#appends = new LeaderAppender(
       raft,
       (id) => network !== undefined && (network.isConnected(id) || network.waitsToJoin(id)),
+      (id) => this.#followers.problemOf(id),
     );
     this.#sender = new ForwardSender({
       proposals,
       send: (to, message) => network?.forward(to, message) === true,
       timeoutTicks: responseTimeoutTicks,
       firstBatch: parts.incarnation.subarray(0, 4).reduce((number, byte) => number * 256 + byte, 0),
-    });
-    this.#receiver = new ForwardReceiver({
-      self: raft.id,
-      appends: this.#appends,
-      send: (to, message) => network?.forward(to, message),
-      refusal: (sender) => parts.refusalOf(sender) ?? refusal(),
     });
   }
 
@@ -79,7 +79,11 @@ export class ProposalRouter {
 
   onForward(from: NodeId, message: ForwardResponse | ForwardRequest): void {
     if (message.type === 'appended' || message.type === 'refused') this.#sender.onResponse(from, message);
-    else this.#receiver.take(from, message);
+    else this.#takeForwarded(from, message);
+  }
+
+  onMessage({ from }: Message): void {
+    this.#followers.onMessage(from);
   }
 
   onPeerLost(id: NodeId): void {
@@ -87,12 +91,19 @@ export class ProposalRouter {
   }
 
   onLeader(leader: NodeId): void {
-    if (leader !== noNode) this.#sender.onLeader(leader);
+    this.#ticksOfLeader = 0;
+    this.#followers.onLeaderChange();
+    this.#sender.onLeader(leader);
   }
 
   /** @returns whether proposals have waited for a leader that is reachable now */
   onTick(): boolean {
     this.#sender.onTick();
+    this.#followers.onTick();
+    this.#ticksOfLeader++;
+    const retry = this.#retryChange;
+    this.#retryChange = undefined;
+    retry?.();
     this.#abandonWithoutLeader();
     if (!this.#parts.proposals.hasArrived) return false;
     if (this.#reachesLeader()) return true;
@@ -161,14 +172,56 @@ export class ProposalRouter {
   }
 
   #routeRun(run: readonly PendingProposal[]): void {
-    const { raft, proposals, network } = this.#parts;
+    const { raft, network } = this.#parts;
     if (raft.role !== 'leader' && network !== undefined) {
       this.#sender.forward(raft.leader, run);
       return;
     }
     const change = run[0]?.change;
-    const appended =
-      change === undefined ? this.#appends.propose(run.map(({ data }) => data)) : this.#appends.change(change);
+    if (change === undefined) this.#place(run, this.#appends.propose(run.map(({ data }) => data)));
+    else this.#appendChange(change, (appended) => this.#place(run, appended));
+  }
+
+  /** The leader's side of forwarding: appends proposals of another node, and responds with their position. */
+  #takeForwarded(from: NodeId, request: ForwardRequest): void {
+    const { raft, network, refusalOf, refusal } = this.#parts;
+    const { batch } = request;
+    const respond = (result: Appended | RaftNodeError): void => {
+      if (result instanceof RaftNodeError)
+        network?.forward(from, {
+          type: 'refused',
+          batch,
+          code: result.code,
+          message: `node ${raft.id}: ${result.message}`,
+        });
+      else network?.forward(from, { type: 'appended', batch, ...result });
+    };
+    const refused = refusalOf(from) ?? refusal();
+    if (refused !== undefined) respond(refused);
+    else if (request.type === 'change') this.#appendChange(request.change, respond);
+    else respond(this.#appends.propose(request.data));
+  }
+
+  /**
+   * A new leader cannot tell a healthy follower from a silent one yet, and the removal of a leader always meets a new
+   * one. So it waits for the followers, but responds before a forwarded change counts as lost.
+   */
+  #appendChange(change: CheckedChange, respond: (result: Appended | RaftNodeError) => void): void {
+    const result = this.#appends.change(change);
+    const lacksMajority = result instanceof RaftNodeError && result.code === 'RAFT_NODE_NO_MAJORITY';
+    if (lacksMajority && this.#retryChange === undefined && this.#awaitsFollowers())
+      this.#retryChange = () => this.#appendChange(change, respond);
+    else respond(result);
+  }
+
+  #awaitsFollowers(): boolean {
+    const { raft, network, responseTimeoutTicks } = this.#parts;
+    if (this.#ticksOfLeader >= responseTimeoutTicks - 1) return false;
+    return [...raft.status().progress].some(([id, { match }]) => match === 0 && network?.isConnected(id) === true);
+  }
+
+  #place(run: readonly PendingProposal[], appended: Appended | RaftNodeError): void {
+    const { proposals } = this.#parts;
     if (appended instanceof RaftNodeError) {
       proposals.refuse(
         run,
@@ -192,33 +245,4 @@ function runsOf(batch: readonly PendingProposal[]): readonly (readonly PendingPr
     else runs.push([proposal]);
   }
   return runs;
-}
-
-interface ForwardReceiverDependencies {
-  readonly self: NodeId;
-  readonly appends: LeaderAppender;
-  readonly send: (to: NodeId, message: ForwardMessage) => void;
-  /** The error for new proposals; undefined while this node accepts them. */
-  readonly refusal: (sender: NodeId) => RaftNodeError | undefined;
-}
-
-/** The leader's side of forwarding: appends proposals of other nodes and responds with the indexes of their entries. */
-class ForwardReceiver {
-  readonly #parts: ForwardReceiverDependencies;
-
-  constructor(parts: ForwardReceiverDependencies) {
-    this.#parts = parts;
-  }
-
-  take(from: NodeId, request: ForwardRequest): void {
-    const { appends, refusal, send, self } = this.#parts;
-    const { batch } = request;
-    const appended =
-      refusal(from) ?? (request.type === 'change' ? appends.change(request.change) : appends.propose(request.data));
-    if (appended instanceof RaftNodeError) {
-      send(from, { type: 'refused', batch, code: appended.code, message: `node ${self}: ${appended.message}` });
-    } else {
-      send(from, { type: 'appended', batch, ...appended });
-    }
-  }
 }

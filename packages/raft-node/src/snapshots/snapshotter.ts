@@ -9,6 +9,7 @@ import {
   toError,
 } from '@streambus/runtime';
 import type { RaftNodeObserver } from '../api/observer.ts';
+import { RaftNodeError } from '../errors/errors.ts';
 import type { ReportProblem } from '../errors/report-problem.ts';
 import type { SessionedSnapshot } from '../sessions/sessioned-state-machine.ts';
 import type { LogKeep, ReplicaStorage } from '../storage/replica-storage.ts';
@@ -46,6 +47,8 @@ export interface SnapshotterDependencies {
   readonly observer: RaftNodeObserver;
   /** Captures the state machine, which must be at the position that the core knows. */
   readonly capture: () => CapturedSnapshot;
+  /** See `ApplyGate.untilStored`. Absent if only stored entries are applied. */
+  readonly untilStored?: (index: LogIndex) => Promise<boolean> | undefined;
   readonly onDurable: (index: LogIndex, sizeBytes: number) => void;
   /** A failure after which the node cannot continue. */
   readonly onBroken: (error: Error) => void;
@@ -169,6 +172,11 @@ export class Snapshotter {
     const startMs = clock.monotonicMs();
     try {
       const { metadata, snapshot } = this.#parts.capture();
+      const isStored = this.#parts.untilStored?.(index);
+      if (isStored !== undefined && !(await isStored)) {
+        wanted?.reject(new RaftNodeError('RAFT_NODE_STOPPED', 'the node has ended before it could take the snapshot'));
+        return;
+      }
       if (storage.snapshots.isLost === true)
         report('warn', 'the file snapshot was missing or damaged, and is written again', {
           code: 'SB_RAFT_FILE_REWRITTEN',

@@ -7,6 +7,7 @@ import {
   parentDirectory,
   readWholeFile,
   reportIfProgrammingError,
+  SerialQueue,
   type Timer,
 } from '@streambus/runtime';
 import { crc32c } from '@streambus/runtime/crc32c';
@@ -37,6 +38,8 @@ export class AcknowledgedEnd {
   readonly #file: DiskFile;
   readonly #clock: Clock;
   readonly #logger: Logger;
+  /** Overlapping syncs of a slow disk would occupy the thread pool. */
+  readonly #syncs = new SerialQueue();
   #syncTimer: Timer | undefined;
   #waiting: (() => void)[] = [];
   #endOffset = 0;
@@ -95,6 +98,7 @@ export class AcknowledgedEnd {
   async close(): Promise<void> {
     await this.#writing;
     if (this.#syncTimer !== undefined) await this.#sync();
+    await this.#syncs.idle();
     await this.#file.close();
   }
 
@@ -123,9 +127,13 @@ export class AcknowledgedEnd {
     }
   }
 
-  async #sync(): Promise<void> {
+  #sync(): Promise<void> {
     this.#syncTimer?.cancel();
     this.#syncTimer = undefined;
+    return this.#syncs.runShared(() => this.#syncFile());
+  }
+
+  async #syncFile(): Promise<void> {
     try {
       await this.#file.sync();
     } catch (err) {

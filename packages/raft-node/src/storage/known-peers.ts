@@ -61,6 +61,8 @@ class KnownPeersFile implements KnownPeers {
   /** The stored ids. */
   #known: Map<number, string>;
   readonly #writes = new SerialQueue();
+  /** A peer repeats its introduction while its id is being written. */
+  readonly #storing = new Map<number, { readonly storageId: string; readonly written: Promise<void> }>();
 
   constructor(disk: Disk, path: string, known: Map<number, string>, marks: StorageMarks) {
     this.marks = marks;
@@ -78,15 +80,22 @@ class KnownPeersFile implements KnownPeers {
   }
 
   remember(peer: number, storageId: string): Promise<void> {
+    const storing = this.#storing.get(peer);
+    if (storing?.storageId === storageId) return storing.written;
     // A mark that was on its way to the disk at the peer's removal would make its new storage look like an older copy.
     const unmarked = this.#known.get(peer) === storageId ? undefined : this.marks.forget(peer, undefined);
-    return this.#write((known) => known.set(peer, storageId), unmarked);
+    const written: Promise<void> = this.#write((known) => known.set(peer, storageId), unmarked).finally(() => {
+      if (this.#storing.get(peer)?.written === written) this.#storing.delete(peer);
+    });
+    this.#storing.set(peer, { storageId, written });
+    return written;
   }
 
   async forget(peer: number, removedAt?: number): Promise<void> {
     if (removedAt !== undefined && removedAt <= (this.marks.forgottenAt(peer) ?? -1)) return;
     const storageId = this.#known.get(peer);
     this.#known.delete(peer);
+    this.#storing.delete(peer);
     // The removal must be durable before a new storage id is stored for the peer.
     const marked = this.marks.forget(peer, removedAt, storageId);
     await this.#write((known) => known.delete(peer), marked);

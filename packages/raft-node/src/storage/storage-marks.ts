@@ -13,6 +13,7 @@ export interface StorageMarks {
   add(id: string): Promise<void>;
   /** The latest mark of a peer. */
   of(peer: number): string | undefined;
+  /** Calls that one write serves get the same promise. */
   remember(peer: number, mark: string): Promise<void>;
   /**
    * @param removedAt - the entry that removed the peer; undefined if it was not a member
@@ -78,6 +79,8 @@ class Marks implements StorageMarks {
   readonly #save: (content: Content) => Promise<void>;
   readonly #isLost: () => Promise<boolean>;
   readonly #saves = new SerialQueue();
+  /** The changes for the next write, in order, by what they change. */
+  readonly #waiting = new Map<string | symbol, (content: Content) => Content>();
 
   constructor(content: Content, save: (content: Content) => Promise<void>, isLost: () => Promise<boolean>) {
     this.#isLost = isLost;
@@ -102,7 +105,7 @@ class Marks implements StorageMarks {
   }
 
   remember(peer: number, mark: string): Promise<void> {
-    return this.#change((content) => ({ ...content, peers: { ...content.peers, [peer]: mark } }));
+    return this.#change((content) => ({ ...content, peers: { ...content.peers, [peer]: mark } }), `mark of ${peer}`);
   }
 
   forgottenAt(peer: number): number | undefined {
@@ -145,10 +148,17 @@ class Marks implements StorageMarks {
     });
   }
 
-  /** Changes run one after another. */
-  #change(change: (content: Content) => Content): Promise<void> {
-    return this.#saves.run(async () => {
-      const content = change(this.#content);
+  /**
+   * All waiting changes share one write, so a slow disk builds no backlog.
+   *
+   * @param subject - replaces a waiting change of the same subject
+   */
+  #change(change: (content: Content) => Content, subject: string | symbol = Symbol()): Promise<void> {
+    this.#waiting.delete(subject);
+    this.#waiting.set(subject, change);
+    return this.#saves.runShared(async () => {
+      const content = [...this.#waiting.values()].reduce((before, apply) => apply(before), this.#content);
+      this.#waiting.clear();
       await this.#save(content);
       this.#content = content;
     });

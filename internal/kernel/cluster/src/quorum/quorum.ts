@@ -111,6 +111,10 @@ export async function startQuorum(options: QuorumOptions, ports: QuorumPorts, cl
       ...(config.peers !== undefined && { members: config.peers.map(({ id }) => id) }),
       maxQueuedProposalBytes: limits.maxQueuedProposalBytes,
       waitsForOutcome: false,
+      // A broker with a slow disk must learn at once that it leads no partitions any more.
+      applyBeforeStored: true,
+      // The controller decides which broker is slow.
+      replacesSlowLeader: false,
       // The log is in memory, so a small state gets a short one. Both thresholds grow with the size of the snapshot.
       snapshotAfterEntries: 500,
       snapshotAfterBytes: 128 * 1024,

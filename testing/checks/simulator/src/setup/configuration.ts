@@ -15,6 +15,8 @@ export interface NodeTraits {
   readonly maxSessions: number;
   readonly maxQueuedProposalBytes: number;
   readonly maxWaitingReads: number;
+  readonly applyBeforeStored?: boolean;
+  readonly replacesSlowLeader?: boolean;
 }
 
 /** What a cluster's connections are set to. */

@@ -78,6 +78,8 @@ function drawConfiguration(seed: number): Configuration {
       maxSessions: pick(random, [3, 1000, 1000]),
       maxQueuedProposalBytes: pick(random, [2_000, 1_000_000, 1_000_000]),
       maxWaitingReads: pick(random, [3, 1000, 1000]),
+      // The options of a broker's node.
+      ...(seed % 3 === 0 && { applyBeforeStored: true, replacesSlowLeader: false }),
     },
     transport: {
       idleTimeoutMs: pick(random, [1000, 3000, 5000]),

@@ -1,0 +1,52 @@
+import type { LogIndex, NodeId, Raft } from '@streambus/raft';
+
+interface Follower {
+  match: LogIndex;
+  silentTicks: number;
+  /** Ticks in which it lacked committed entries, and stored none. */
+  stuckTicks: number;
+}
+
+/** Tells a leader which followers a majority cannot rely on. A connection outlasts a frozen process and a hung disk. */
+export class FollowerWatch {
+  readonly #raft: Raft;
+  readonly #timeoutTicks: number;
+  readonly #followers = new Map<NodeId, Follower>();
+
+  constructor(raft: Raft, electionTimeoutTicks: number) {
+    this.#raft = raft;
+    this.#timeoutTicks = electionTimeoutTicks;
+  }
+
+  onMessage(from: NodeId): void {
+    const follower = this.#followers.get(from);
+    if (follower !== undefined) follower.silentTicks = 0;
+  }
+
+  onLeaderChange(): void {
+    this.#followers.clear();
+  }
+
+  onTick(): void {
+    if (this.#raft.role !== 'leader') return;
+    const { progress, hardState } = this.#raft.status();
+    for (const id of this.#followers.keys()) if (!progress.has(id)) this.#followers.delete(id);
+    for (const [id, { match }] of progress) {
+      const follower = this.#followers.get(id) ?? { match, silentTicks: 0, stuckTicks: 0 };
+      this.#followers.set(id, follower);
+      follower.silentTicks++;
+      follower.stuckTicks = match === follower.match && match < hardState.commit ? follower.stuckTicks + 1 : 0;
+      follower.match = match;
+    }
+  }
+
+  /** @returns the predicate of a sentence; undefined if nothing is known against the follower */
+  problemOf(id: NodeId): string | undefined {
+    const follower = this.#followers.get(id);
+    const match = this.#raft.status().progress.get(id)?.match;
+    if (follower !== undefined && follower.silentTicks > this.#timeoutTicks) return 'does not respond';
+    if (match === 0) return 'has not acknowledged an entry of this leader';
+    const isStuck = follower !== undefined && follower.match === match && follower.stuckTicks > 2 * this.#timeoutTicks;
+    return isStuck ? 'does not store entries' : undefined;
+  }
+}

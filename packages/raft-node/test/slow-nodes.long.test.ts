@@ -1,0 +1,127 @@
+import { describe, expect, it } from 'vitest';
+import { type Faults, inBursts, SlowCluster } from './simulation/slow-cluster.ts';
+
+const slowDisk = (slow: number, syncMs: number): Faults => ({ sync: (id) => (id === slow ? syncMs : 0) });
+const burstyDisk: Faults = { sync: (id, nowMs) => (id === 1 ? inBursts(nowMs) : 0) };
+const distant: Faults = { link: (ends) => (ends.includes(1) ? 80 : 0) };
+
+async function startWarm(...args: Parameters<typeof SlowCluster.start>): Promise<SlowCluster> {
+  const cluster = await SlowCluster.start(...args);
+  await cluster.work(2, 5000);
+  return cluster;
+}
+
+describe.each([[[1, 2, 3]], [[1, 2, 3, 4, 5]]])('the leader of %j hands over', (ids) => {
+  it.each<[string, number, Faults]>([
+    ['a slow disk', 4000, slowDisk(1, 200)],
+    ['a disk that stalls in bursts', 4000, burstyDisk],
+    ['a starved process', 5000, { pause: (id, nowMs) => (id === 1 ? inBursts(nowMs) : 0) }],
+    ['a slow link', 4000, distant],
+    ['a lossy link', 15_000, { link: (ends, percentile) => (ends.includes(1) && percentile < 10 ? 200 : 0) }],
+  ])('with %s, within %i ms', async (_, boundMs, faults) => {
+    await using cluster = await startWarm({}, {}, ids);
+    cluster.faults = faults;
+    const startMs = cluster.clock.monotonicMs();
+    expect(await cluster.work(2, boundMs)).toBeLessThan(2000);
+    expect(await cluster.work(2, 10_000)).toBeLessThan(50);
+    expect(cluster.electionsMs).toHaveLength(1);
+    expect(cluster.electionsMs[0]).toBeLessThan(startMs + boundMs);
+  });
+});
+
+describe('the leader stays', () => {
+  it.each<[string, Faults]>([
+    ['all disks are slow', { sync: (id) => (id === 1 ? 400 : 200) }],
+    ['all processes are starved', { pause: (id, nowMs) => inBursts(nowMs + 150 * id) }],
+    ['all links are slow', { link: (_, percentile) => 50 + percentile }],
+    ['a follower has a slow disk', slowDisk(3, 500)],
+    ['a follower is starved', { pause: (id, nowMs) => (id === 3 ? inBursts(nowMs) : 0) }],
+    ['one of its links is slow', { link: (ends) => (ends.includes(2) ? 0 : 200) }],
+    ['it pauses for a second', { pause: (id, nowMs) => (id === 1 ? Math.max(0, 1000 - (nowMs % 10_000)) : 0) }],
+    ['its disk pauses for a second', { sync: (id, nowMs) => (id === 1 ? Math.max(0, 1000 - (nowMs % 10_000)) : 0) }],
+  ])('when %s', async (_, faults) => {
+    await using cluster = await startWarm();
+    cluster.faults = faults;
+    await cluster.work(2, 30_000);
+    // A pause of an election timeout may cause an ordinary election.
+    expect(JSON.stringify(cluster.logger.lines)).not.toContain('transferring the leadership');
+  });
+
+  it('when it has always been far away, busy or idle', async () => {
+    // The others must be further apart at first, or one of them wins each election.
+    await using cluster = await startWarm({}, { link: (ends) => (ends.includes(1) ? 80 : 400) });
+    cluster.faults = distant;
+    await cluster.work(2, 15_000);
+    await cluster.clock.advance(15_000);
+    expect(cluster.electionsMs).toEqual([]);
+  });
+
+  it('when its writes have increased', async () => {
+    await using cluster = await startWarm();
+    cluster.faults = distant;
+    await cluster.work(1, 40_000, new Uint8Array(100_000));
+    expect(cluster.electionsMs).toEqual([]);
+  });
+
+  it('without replacesSlowLeader', async () => {
+    await using cluster = await startWarm({ replacesSlowLeader: false });
+    cluster.faults = distant;
+    await cluster.work(2, 10_000);
+    expect(cluster.electionsMs).toEqual([]);
+  });
+});
+
+it('the wait doubles when every leader is slow', async () => {
+  await using cluster = await startWarm();
+  cluster.faults = { sync: (id) => (cluster.node(id).status().role === 'leader' ? 200 : 0) };
+  await cluster.work(2, 100_000);
+  const { electionsMs } = cluster;
+  expect(electionsMs.slice(1).map((ms, at) => Math.floor((ms - (electionsMs[at] ?? 0)) / 1000))).toEqual([10, 20, 40]);
+});
+
+it.each([slowDisk(1, 2000), burstyDisk])(
+  'with applyBeforeStored, a node hands over and follows without its disk (%#)',
+  async (faults) => {
+    await using cluster = await startWarm({
+      applyBeforeStored: true,
+      replacesSlowLeader: false,
+      snapshotAfterEntries: 20,
+    });
+    cluster.faults = faults;
+    expect(await cluster.work(1, 1000)).toBeLessThan(50);
+    expect(await cluster.time(cluster.node(1).transferLeadership(2))).toBeLessThan(50);
+    const { snapshotIndex } = cluster.node(1).status();
+    expect(await cluster.work(1, 30_000)).toBeLessThan(50);
+    expect(cluster.node(1).status().snapshotIndex).toBeGreaterThan(snapshotIndex);
+  },
+);
+
+it.each([1, 2])('a large command of node %i crosses a slow link once, although its attempts time out', async (id) => {
+  await using cluster = await startWarm();
+  cluster.faults = { bytesPerMs: 125 };
+  const { lastIndex } = cluster.node(1).status();
+  const proposal = await cluster.node(id).prepare(new Uint8Array(780_000));
+  const submit = (): Promise<unknown> => {
+    const attempt = new AbortController();
+    cluster.clock.setTimer(5000, () => attempt.abort());
+    return proposal.submit({ signal: attempt.signal }).catch(submit);
+  };
+  expect(await cluster.time(submit())).toBeLessThan(13_000);
+  await cluster.clock.advance(10_000);
+  expect(cluster.node(1).status().lastIndex).toBe(lastIndex + 1);
+});
+
+it.each<[string, number, Faults]>([
+  ['is silent', 2, { pause: (id) => (id === 3 ? 20_000 : 0) }],
+  ['is silent', 1, { pause: (id) => (id === 3 ? 20_000 : 0) }],
+  ['has a hung disk', 2, slowDisk(3, 20_000)],
+  ['has a hung disk', 1, slowDisk(3, 20_000)],
+])('while node 3 %s, it can be removed, and node %i cannot', async (_, id, faults) => {
+  await using cluster = await startWarm();
+  cluster.faults = faults;
+  await cluster.work(1, 3000);
+  const remove = (removed: number) => cluster.time(cluster.node(1).changeMembership([{ type: 'remove', id: removed }]));
+  await expect(remove(id)).rejects.toMatchObject({ code: 'RAFT_NODE_NO_MAJORITY' });
+  await remove(3);
+  expect(await cluster.work(1, 1000)).toBeLessThan(50);
+});
