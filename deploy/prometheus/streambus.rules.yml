@@ -176,7 +176,7 @@ groups:
           severity: critical
         annotations:
           summary: The broker {{ $labels.instance }} cannot read or write the files of {{ $value }} replicas.
-          action: Check its log and its disk.
+          action: Check its log and its disk. "streambus cluster status" names the partitions.
 
       - alert: StreamBusDiskFull
         expr: streambus_data_disk_full == 1
@@ -234,6 +234,46 @@ groups:
           summary: The data disk of {{ $labels.instance }} has only {{ $value | humanizePercentage }} free inodes. Without them the broker cannot create segments.
           action: Remove the files of other programs, lower the retention, or raise segment.bytes.
 
+      # Both stages count, so that a broker that keeps relapsing raises one alert.
+      - alert: StreamBusBrokerDemoted
+        expr: max by (broker_cluster, broker, symptom, peer) (streambus_cluster_demoted_broker) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Broker {{ $labels.broker }} is demoted (symptom: {{ $labels.symptom }}{{ with $labels.peer }} to broker {{ . }}{{ end }})."
+          action: '"streambus cluster status" says what to check. See docs/guides/slow-broker.md.'
+
+      # A broker that is slow in bursts is not reported at every scrape.
+      - alert: StreamBusBrokerSlow
+        expr: max by (broker_cluster, broker, symptom, peer) (max_over_time(streambus_cluster_slow_broker[1m])) > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Broker {{ $labels.broker }} is slow (symptom: {{ $labels.symptom }}{{ with $labels.peer }} to broker {{ . }}{{ end }}) and is not demoted, so clients wait for it."
+          action: Run "streambus cluster demote {{ $labels.broker }}". "streambus cluster status" says what to check.
+
+      # StreamBusNoController covers a cluster that has lost its majority.
+      - alert: StreamBusBrokerIsolated
+        expr: (streambus_isolated == 1 or streambus_raft_has_leader == 0) and on (broker_cluster) streambus_active_controller == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The broker {{ $labels.instance }} runs, but is cut off from the controller.
+          action: Check the route and the firewall between the peer.listen addresses of the brokers.
+
+      # This needs no comparison, so it also covers a single broker, and disks that are all slow.
+      - alert: StreamBusSlowSyncs
+        expr: rate(streambus_sync_duration_seconds_sum[5m]) / rate(streambus_sync_duration_seconds_count[5m]) > 0.1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A sync of the data disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }} on average.
+          action: Check the device, its IOPS limit, and other programs that use it.
+
       - alert: StreamBusUnderReplicatedPartitions
         expr: max by (broker_cluster) (streambus_cluster_under_replicated_partitions) > 0
         for: 10m
@@ -241,7 +281,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value }} partitions have a replica that is not in sync."
-          action: See which broker is down or slow, with StreamBusBrokerDown and StreamBusReplicaLag.
+          action: See which broker is down or slow, with StreamBusBrokerDown, StreamBusBrokerDemoted and StreamBusReplicaLag.
 
       - alert: StreamBusReplicaLag
         expr: max by (broker_cluster, follower) (streambus_replica_lag_seconds) > 60

@@ -12,6 +12,7 @@ export {
   describeBackup,
   describeBalance,
   describeBudgets,
+  describeHealth,
   describeKnownBrokers,
   describeReplicas,
   describeTopicSizes,

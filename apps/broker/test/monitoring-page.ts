@@ -18,7 +18,7 @@ const sections: readonly Section[] = [
   { title: 'Disk and compaction', names: /^(data_disk|sync|compact)/ },
   { title: 'Backup', names: /^backup_/ },
   { title: 'Metadata quorum', names: /^raft_/ },
-  { title: 'Connections between brokers', names: /^peer_/ },
+  { title: 'Connections between brokers', names: /^(peer_|isolated)/ },
   { title: 'Other', names: /^/ },
 ];
 

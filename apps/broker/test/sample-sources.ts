@@ -108,6 +108,11 @@ export const sampleSources: MetricsSources = {
     openTransactionSilenceMs: 0,
     failedReplicas: 1,
   }),
+  brokerProblems: () => [
+    { kind: 'demoted', brokerId: 3, symptom: 'link', peerId: 2 },
+    { kind: 'slow', brokerId: 2, symptom: 'disk', peerId: -1 },
+  ],
+  peerDelays: () => [{ peerId: 2, delayMs: 400, silentMs: 0 }],
   replicatedFrom: () => [{ broker: 3, bytes: 300, failedRequests: 2 }],
   replicatedTo: () => [{ broker: 2, bytes: 200 }],
   fetchSessions: () => ({ sessions: 1, partitions: 6 }),

@@ -101,8 +101,10 @@ describe('the audit log', () => {
   it('has the commands of streambus', async () => {
     await given(client).call(manageBrokers, 1, { action: 'describe', brokerId: -1 });
     await given(client).call(manageBrokers, 1, { action: 'drain', brokerId: 7 });
+    await given(client).call(manageBrokers, 1, { action: 'demote', brokerId: 1 });
     expect(lines()).toMatchObject([
       { message: 'manage broker', action: 'drain', broker: 7, result: 'BROKER_ID_NOT_REGISTERED' },
+      { message: 'manage broker', action: 'demote', broker: 1, result: 'INVALID_REQUEST' },
     ]);
   });
 

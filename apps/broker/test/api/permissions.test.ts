@@ -121,7 +121,7 @@ const variants: ReadonlyMap<Api, (name: string) => readonly Body[]> = new Map<Ap
   [apis.metadata, (name) => [{ topics: [{ name }], allowAutoTopicCreation: true }, { topics: null }]],
   [apis.listGroups, () => [{ statesFilter: [], typesFilter: [] }]],
   [apis.describeTopicPartitions, () => [{ cursor: null }]],
-  [manageBrokers, () => ['describe', 'drain'].map((action) => ({ action }))],
+  [manageBrokers, () => ['describe', 'drain', 'demote'].map((action) => ({ action }))],
   [manageUpgrade, () => ['describe', 'finalize'].map((action) => ({ action }))],
   [manageMirrors, () => (['list', 'pause'] as const).map((action) => ({ action: mirrorActions.indexOf(action) }))],
   [describeBudgets, () => ['jobs', 'groups', 'transactional_ids', 'schemas'].map((name) => ({ name }))],

@@ -45,7 +45,8 @@ export interface AdminContent {
 export const adminPaths = {
   '/health/live': '200 while the process responds',
   '/health/ready': '200 when this broker can serve clients, otherwise 503 with the checks that fail',
-  '/health/cluster': '200 when every partition has a leader and all replicas in sync, otherwise 503 with the problems',
+  '/health/cluster':
+    '200 when every partition has a leader and all replicas in sync, and no broker is slow, otherwise 503 with the problems',
   '/metrics': 'metrics of the broker and its process for Prometheus',
   '/api/v1': 'the HTTP API of the console, which browsers get at /',
 };

@@ -7,7 +7,7 @@ const maxNames = 5;
 
 /** Returns the problems of partitions, the worst first, with the remedy; empty if all replicas are in sync. */
 export function clusterWarnings(
-  { topics }: Pick<MetadataState, 'topics'>,
+  { brokers, topics }: Pick<MetadataState, 'brokers' | 'topics'>,
   { offline, underMinIsr, underReplicated }: PartitionHealthCounts,
 ): readonly string[] {
   const warnings: string[] = [];
@@ -23,7 +23,13 @@ export function clusterWarnings(
     const names = namesOf(topics, ({ isr, replicas }) => isr.length < replicas.length);
     warnings.push(`${countedPartitions(underReplicated)} with a replica that is not in sync (${names})`);
   }
-  return warnings;
+  // A fenced broker that no partition misses is not a problem.
+  if (warnings.length === 0) return warnings;
+  const fenced = [...brokers.values()].filter(({ status }) => status === 'fenced');
+  return [
+    ...warnings,
+    ...fenced.map(({ brokerId }) => `broker ${brokerId} is fenced: it is down, or cut off from the controller`),
+  ];
 }
 
 /** Returns what the failure of one machine would make unavailable, although the cluster has others. */

@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 export { budgets } from './budgets/budget-service.ts';
+export { describeHealthHandler } from './health/describe-health.ts';
 export { type BrokerMetrics, createBrokerMetrics, type MetricsSources, metricsOf } from './metrics/index.ts';
 export { observeBroker, observeReplicas } from './observation.ts';
 export { watchProgrammingErrors } from './programming-errors.ts';

@@ -7,6 +7,7 @@ import type { KafkaServer } from '@streambus/server';
 import type { BrokerConfig } from '@streambus/settings';
 import { limits } from '@streambus/settings';
 import type { Transport, TransportMetrics } from '@streambus/transport';
+import { findBrokerProblems, type HealthSources } from './health/broker-problems.ts';
 import type {
   DiskSpace,
   GroupLags,
@@ -24,7 +25,7 @@ import type {
 /** The parts of a broker that a scrape reads. */
 export interface MetricsDependencies {
   readonly node: RaftNode;
-  readonly services: BrokerServices;
+  readonly services: BrokerServices & HealthSources;
   readonly server: KafkaServer;
   readonly config: BrokerConfig;
   /** Undefined in a cluster of one broker. */
@@ -50,6 +51,8 @@ export function createMetricsSources(parts: MetricsDependencies): MetricsSources
     disk: () => diskSpace(services),
     diskFloor: services.disks?.monitor,
     queues: () => queueSamples(node, services, server, config),
+    brokerProblems: () => findBrokerProblems(services),
+    peerDelays: () => services.peerHealth?.delays() ?? [],
     raft: () => raftSample(node),
     clientMetrics: () => services.telemetry.families(),
     peers: () => (transport === undefined ? [] : peerSamples(transport.metrics(), node.status())),

@@ -7,9 +7,10 @@ import type { RaftNode } from '@streambus/raft-node';
 import type { KafkaServer } from '@streambus/server';
 import type { ServiceHost } from '@streambus/service';
 import type { BrokerPorts } from '@streambus/settings';
+import { findBrokerProblems, type HealthSources } from './health/broker-problems.ts';
 import type { MetricsSources } from './metrics/index.ts';
 import { createMetricsSources } from './metrics-sources.ts';
-import { readinessOf } from './readiness.ts';
+import { brokerChecks, readinessOf } from './readiness.ts';
 import { createReplicationSources, type ReplicationDependencies } from './replication-sources.ts';
 
 /** Counts and logs changes of replicas. Call it before this broker leads a partition. */
@@ -29,7 +30,7 @@ export type ObservedReplication = Pick<ReplicationDependencies, 'watch' | 'fetch
 /** The parts of a running broker with metrics or health checks. */
 export interface BrokerDependencies {
   readonly quorum: Quorum;
-  readonly services: BrokerServices;
+  readonly services: BrokerServices & HealthSources;
   readonly server: KafkaServer;
   readonly replication: ObservedReplication;
   readonly host: Pick<ServiceHost, 'health' | 'metrics'>;
@@ -60,7 +61,11 @@ export function observeBroker({ quorum, services, server, replication, host }: B
         isController: () => isController(node),
       }),
     }),
-    readiness: () => [...readinessOf({ nodeId, node, store, partitions, disks, health, waitStatus }), ...host.health()],
+    readiness: () => [
+      ...readinessOf({ nodeId, node, store, partitions, disks, health, waitStatus }),
+      ...brokerChecks(findBrokerProblems(services)),
+      ...host.health(),
+    ],
   };
 }
 

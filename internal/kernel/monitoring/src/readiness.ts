@@ -1,5 +1,5 @@
 import type { ReadinessCheck } from '@streambus/admin-listener';
-import { describeFullDisk } from '@streambus/broker-api';
+import { describeFullDisk, type ReportedProblem } from '@streambus/broker-api';
 import { listenerDifference, type WaitStatus } from '@streambus/cluster';
 import type { MetadataStore } from '@streambus/metadata';
 import type { ClusterDisks, PartitionHealthCounts, PartitionManager } from '@streambus/partitions';
@@ -69,6 +69,16 @@ export function readinessOf({
     ...diskChecks(disks),
     ...listenerChecks(store.state),
   ];
+}
+
+/** A slow or demoted broker stays ready: it may be the only replica of a partition, and its peers need its address. */
+export function brokerChecks(problems: readonly ReportedProblem[]): readonly ReadinessCheck[] {
+  return problems.map(({ kind, summary, remedy }) => {
+    const text = `${summary}. ${remedy}`;
+    return kind === 'isolated'
+      ? { name: 'isolation', ready: false, detail: text }
+      : { name: 'slow broker', ready: true, detail: summary, warnings: [text] };
+  });
 }
 
 /** The broker is ready again soon after the last refused record, so that the commands that free space can reach it. */

@@ -26,6 +26,7 @@ const repaired: Coverage = { reason: 'an event that the broker has dealt with; n
 const loggedError: Coverage = {
   reason: 'not injected; it is logged as an error, whose alert the fault with a delayed record shows',
 };
+const simulated: Coverage = { reason: 'only the simulator injects it; alert-rules.long.test.ts checks its alert' };
 const onlyLogged: Coverage = { reason: 'a known gap: it is logged as a warning, and has no alert' };
 
 /** Each entry of docs/reference/troubleshooting.md. */
@@ -60,6 +61,7 @@ export const troubleshootingCases: Readonly<Record<string, Coverage>> = {
 
   'fenced: shut down or not responding': { fault: 'a broker hangs' },
   'more than replica.lag.time.max.ms behind, or its disk failed': { fault: 'the files of a replica cannot be opened' },
+  demoted: { fault: 'a broker is demoted' },
   'lost records': { fault: 'the only replica loses its records' },
 
   'a replica lost records': { fault: 'the only replica loses its records' },
@@ -79,6 +81,9 @@ export const troubleshootingCases: Readonly<Record<string, Coverage>> = {
   'a budget is nearly full, a budget is full': { file: 'budgets.long.test.ts' },
   '… of listener … expires (CA)': { file: 'alerts.long.test.ts' },
   'the journal keeps the records of a failed log': { reason: 'it follows a failed replica, which has its own case' },
+  'demoted a slow broker': { fault: 'a broker is demoted' },
+  'a broker is slow, and is not demoted': simulated,
+  'this broker is cut off from the controller': simulated,
   'closed a connection': ofClient,
   'truncated the incomplete end of a log': repaired,
   'the brokers have different listeners': { fault: 'a broker has another listener' },

@@ -64,6 +64,11 @@ const definitions = {
     alerts: ['StreamBusBrokerDown', 'StreamBusUnderReplicatedPartitions', 'StreamBusReplicaLag'],
     status: 'needs attention: broker 3 is',
   },
+  'a broker is demoted': {
+    inject: ({ run }) => run('cluster demote 3'),
+    alerts: ['StreamBusBrokerDemoted'],
+    status: 'needs attention: broker 3 is demoted',
+  },
   'the majority is down': {
     inject: ({ brokers }) => Promise.all([brokers.of(2).kill(), brokers.of(3).kill()]),
     alerts: ['StreamBusNoController'],

@@ -39,7 +39,6 @@ describe.skipIf(!hasProgram('promtool'))('with promtool, which is not on every m
     ['had an unclean election before its first scrape', election(13 * 60), 'StreamBusUncleanLeaderElection'],
     ['had an unclean election long before its first scrape', election(0), undefined],
   ])('the critical alerts are right beside a healthy standby when the primary %s', async (_, series, alert) => {
-    await using temporary = await makeTemporaryDirectory();
     const labels = `{alertname="${alert}",broker_cluster="primary"}`;
     const test = {
       interval: '1m',
@@ -52,10 +51,59 @@ describe.skipIf(!hasProgram('promtool'))('with promtool, which is not on every m
         },
       ],
     };
-    const path = join(temporary.path, 'tests.yml');
-    await writeFile(join(temporary.path, 'rules.yml'), text);
-    await writeFile(path, JSON.stringify({ rule_files: ['rules.yml'], tests: [test] }));
-    const { code, stderr } = await runProgram('promtool', ['test', 'rules', path]);
-    expect([code, stderr]).toEqual([0, '']);
+    await expectToPass(test);
   });
+
+  const link = ',broker="3",symptom="link",peer="2"';
+  const other = (metric: string, values: string) => ({
+    series: `${metric}{broker_cluster="primary",instance="primary-2"}`,
+    values,
+  });
+  const syncs = (secondsPerMinute: number) => [
+    other('streambus_sync_duration_seconds_sum', `0+${secondsPerMinute}x20`),
+    other('streambus_sync_duration_seconds_count', '0+30x20'),
+  ];
+  const demoted = (stage: string, values: string) =>
+    broker('primary', 'streambus_cluster_demoted_broker', values, `${link},stage="${stage}"`);
+  const slow = (values: string) => [broker('primary', 'streambus_cluster_slow_broker', values, link)];
+  const instance = ',instance="primary-2"';
+
+  it.each([
+    [
+      'has relapsed',
+      [demoted('recovering', '1x16 stale'), demoted('demoted', '_x17 1')],
+      `"StreamBusBrokerDemoted"${link}`,
+    ],
+    ['is slow', slow('1x20'), `"StreamBusBrokerSlow"${link}`],
+    ['was slow once', slow('_x16 1 stale'), undefined],
+    ['is isolated', [other('streambus_isolated', '1x20')], `"StreamBusBrokerIsolated"${instance}`],
+    [
+      'believes that the others are down',
+      [other('streambus_raft_has_leader', '0x20')],
+      `"StreamBusBrokerIsolated"${instance}`,
+    ],
+    ['syncs in two seconds', syncs(60), `"StreamBusSlowSyncs"${instance}`],
+    ['syncs in 20 ms', syncs(0.6), undefined],
+  ])('the alerts are right for a broker that %s', (_, series, labels) =>
+    expectToPass({
+      interval: '1m',
+      input_series: [...controller('primary', '1x20', '1x20'), ...series],
+      promql_expr_test: [
+        {
+          expr: 'count by (alertname, instance, broker, symptom, peer) (ALERTS{alertstate="firing"})',
+          eval_time: '17m',
+          exp_samples: labels === undefined ? [] : [{ labels: `{alertname=${labels}}`, value: 1 }],
+        },
+      ],
+    }),
+  );
 });
+
+async function expectToPass(test: object): Promise<void> {
+  await using temporary = await makeTemporaryDirectory();
+  const path = join(temporary.path, 'tests.yml');
+  await writeFile(join(temporary.path, 'rules.yml'), text);
+  await writeFile(path, JSON.stringify({ rule_files: ['rules.yml'], tests: [test] }));
+  const { code, stderr } = await runProgram('promtool', ['test', 'rules', path]);
+  expect([code, stderr]).toEqual([0, '']);
+}

@@ -11,7 +11,7 @@ import { buildUnderTest, dashboardQueries, watchAlerts } from '../src/index.ts';
 const polling = { timeout: 120_000, interval: 500 };
 
 /** Panels that are empty as long as nothing goes wrong. */
-const emptyWhenWell = ['Errors, by API'];
+const emptyWhenWell = ['Errors, by API', 'Demoted, slow and isolated brokers'];
 
 describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on every machine', () => {
   it('the dashboard has data, and alerts fire when brokers are lost', async () => {

@@ -109,6 +109,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
       '1004': { skip: 'needs a machine with several processes' },
     },
   },
+  'docs/guides/slow-broker.md': { setUp: `broker --brokers 3; ${orders}` },
   'docs/reference/command-line.md': {
     setUp: `${withAcls}
       streambus acls add billing --allow read --topic orders

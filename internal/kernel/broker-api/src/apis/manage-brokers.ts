@@ -1,5 +1,5 @@
 /**
- * Lists the brokers of a cluster, and drains, replaces or promotes one. Kafka has no API for this. `action` is one of {@link brokerActions}; the
+ * Lists the brokers of a cluster, and drains, demotes, replaces or promotes one. Kafka has no API for this. `action` is one of {@link brokerActions}; the
  * response always describes all brokers after the action.
  */
 export const manageBrokers = {
@@ -38,12 +38,13 @@ export const manageBrokers = {
  * - `describe`: changes nothing.
  * - `drain`: moves leaderships to other brokers, and places no new replicas on this one, until `resume` or its next
  *   start.
- * - `resume`: ends `drain`.
+ * - `demote`: moves leaderships to other brokers, and takes this one out of the in-sync replicas, until `resume`.
+ * - `resume`: ends `drain`, and any demotion.
  * - `vacate`: gives up the data of a broker whose data directory is lost. A broker with an empty data directory can
  *   then join under its id.
  * - `lead`: makes the broker the controller; with -1, any broker other than the current one.
  */
-export const brokerActions = ['describe', 'drain', 'resume', 'vacate', 'lead'] as const;
+export const brokerActions = ['describe', 'drain', 'resume', 'vacate', 'lead', 'demote'] as const;
 
 /** One of {@link brokerActions}. */
 export type BrokerAction = (typeof brokerActions)[number];

@@ -1,6 +1,7 @@
 import {
   checkReassignments,
   describeDisks,
+  describeHealth,
   describeKnownBrokers,
   describeLags,
   describeReplicas,
@@ -110,6 +111,7 @@ export const apiPermissions: ReadonlyMap<Api, ApiPermissions> = new Map<Api, Api
   ...Object.entries(permissions).map(([name, needed]) => [apis[name as keyof typeof apis], needed] as const),
   [checkReassignments, ['alter cluster']],
   [describeDisks, ['describe cluster']],
+  [describeHealth, ['describe cluster']],
   [describeKnownBrokers, ['describe cluster']],
   [describeLags, ['describe group', 'describe topic']],
   [describeReplicas, ['describe cluster']],

@@ -2,16 +2,17 @@ import { type BrokerAction, BrokerError, brokerActions, manageBrokers } from '@s
 import type { Quorum } from '@streambus/cluster';
 import { type ControllerHandler, notController, transferMetadataLeadership } from '@streambus/cluster';
 import { errorCode } from '@streambus/kafka';
-import { type Broker, MetadataError } from '@streambus/metadata';
-import type { Logger } from '@streambus/runtime';
+import { type Broker, type Demotion, MetadataError, machineOf } from '@streambus/metadata';
+import type { Clock, Logger } from '@streambus/runtime';
 import { clusterErrorName } from '../responses/cluster-errors.ts';
 import { listBrokers } from './broker-list.ts';
 
 export interface ManageBrokersDependencies extends Pick<Quorum, 'node' | 'store' | 'membership'> {
+  readonly clock: Clock;
   readonly logger: Logger;
 }
 
-/** Adds, removes or unregisters a broker, and describes all brokers. */
+/** Drains, demotes, resumes, vacates or promotes a broker, and describes all brokers. */
 export function manageBrokersHandler(dependencies: ManageBrokersDependencies): ControllerHandler<typeof manageBrokers> {
   const { store } = dependencies;
   return {
@@ -37,11 +38,19 @@ async function act(dependencies: ManageBrokersDependencies, action: BrokerAction
       return;
     }
     case 'resume': {
-      const { incarnation, status } = requireBroker(state.brokers.get(brokerId), brokerId);
+      const broker = requireBroker(state.brokers.get(brokerId), brokerId);
+      const { incarnation, status } = broker;
       if (status === 'fenced') throw refused(`broker ${brokerId} is down; it rejoins automatically when it restarts`);
       await store.unfenceBroker({ brokerId, incarnation });
+      const demoted = [...state.brokers.values()].filter(
+        (each) => each.demotion && machineOf(each) === machineOf(broker),
+      );
+      if (demoted.length > 0) await setDemotion(dependencies, demoted, null);
       return;
     }
+    case 'demote':
+      await demote(dependencies, requireBroker(state.brokers.get(brokerId), brokerId));
+      return;
     case 'vacate':
       await membership.manager.vacate(brokerId);
       return;
@@ -53,9 +62,33 @@ async function act(dependencies: ManageBrokersDependencies, action: BrokerAction
   }
 }
 
+/** The brokers of a machine share its disk and network, so they are demoted together, as the controller does it. */
+async function demote(dependencies: ManageBrokersDependencies, broker: Broker): Promise<void> {
+  const { store, clock } = dependencies;
+  if (broker.status === 'fenced') throw refused(`broker ${broker.brokerId} is down, so no client waits for it`);
+  const running = [...store.state.brokers.values()].filter(({ status }) => status !== 'fenced');
+  const isOnMachine = (each: Broker): boolean => machineOf(each) === machineOf(broker);
+  if (!running.some((each) => each.status === 'active' && !isOnMachine(each)))
+    throw refused('no other machine has an active broker that could take over');
+  const sinceMs = broker.demotion?.sinceMs ?? Math.floor(clock.wallTimeMs());
+  await setDemotion(dependencies, running.filter(isOnMachine), { stage: 'demoted', symptom: 'operator', sinceMs });
+}
+
+async function setDemotion(
+  { store }: ManageBrokersDependencies,
+  brokers: readonly Broker[],
+  demotion: Demotion | null,
+): Promise<void> {
+  await Promise.all(
+    brokers.map(({ brokerId, incarnation }) => store.updateBroker({ brokerId, incarnation, demotion })),
+  );
+}
+
 async function lead({ node, store, logger }: ManageBrokersDependencies, brokerId: number): Promise<void> {
   const { nodeId } = node.status();
   if (brokerId === nodeId) return;
+  if (store.state.brokers.get(brokerId)?.demotion !== undefined)
+    throw refused(`broker ${brokerId} is demoted; "streambus cluster resume ${brokerId}" ends that`);
   if (brokerId >= 0) await node.transferLeadership(brokerId);
   else await transferMetadataLeadership({ node, store, logger });
   const { leader } = node.status();

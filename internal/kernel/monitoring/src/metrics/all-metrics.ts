@@ -1,4 +1,5 @@
 import { declareMetric, type MetricFamily } from '@streambus/runtime';
+import { type BrokerHealthSources, brokerHealthMetrics } from './broker-health.ts';
 import type { BrokerMetrics } from './broker-metrics.ts';
 import { type ClusterSample, clusterMetrics } from './cluster.ts';
 import { type DiskFloorSources, diskFloorMetrics } from './disk-floor.ts';
@@ -24,6 +25,7 @@ export interface MetricsSources
     QuotaSources,
     ResourceSources,
     DiskFloorSources,
+    BrokerHealthSources,
     ReplicationSources {
   replicas(): Promise<ReplicaSample>;
   cluster(): ClusterSample;
@@ -51,6 +53,7 @@ export function metricsOf(
     shareStates: once(() => given.shareStates()),
     transactions: once(() => given.transactions()),
     disk: once(() => given.disk()),
+    brokerProblems: once(() => given.brokerProblems()),
     peers: once(() => given.peers()),
   };
   return [
@@ -65,6 +68,7 @@ export function metricsOf(
     ...quotaMetrics(sources),
     ...raftMetrics(() => sources.raft()),
     ...clusterMetrics(() => sources.cluster()),
+    ...brokerHealthMetrics(sources),
     ...replicationMetrics(sources),
     ...peerMetrics(() => sources.peers()),
     ...sources.clientMetrics(),

@@ -133,6 +133,8 @@ function reasonOf({ cause, from }: Elected): string {
       return `broker ${from} was fenced`;
     case 'broker_drained':
       return `broker ${from} is shutting down`;
+    case 'broker_demoted':
+      return `broker ${from} is demoted`;
     case 'broker_returned':
       return 'it is available again and has every acknowledged record';
     case 'replica_failed':
@@ -153,6 +155,7 @@ const leaveReasons: Readonly<Record<LeaveReason, string>> = {
   lost_records: 'lost records',
   fenced: 'fenced: shut down or not responding',
   draining: 'shutting down',
+  demoted: 'demoted',
   behind: 'more than replica.lag.time.max.ms behind, or its disk failed',
 };
 

@@ -5,6 +5,7 @@ import type { MetadataDelta, MetadataState, Partition, PartitionDelta } from '@s
  *
  * - `broker_fenced`: the broker of the previous leader was fenced or restarted.
  * - `broker_drained`: the broker of the previous leader is shutting down.
+ * - `broker_demoted`: the broker of the previous leader is demoted.
  * - `broker_returned`: there was no leader, and a replica with every acknowledged record is available again.
  * - `replica_failed`: the previous leader left the in-sync replicas because its disk failed.
  * - `preferred`: the preferred leader took over again.
@@ -15,6 +16,7 @@ import type { MetadataDelta, MetadataState, Partition, PartitionDelta } from '@s
 export const electionCauses = [
   'broker_fenced',
   'broker_drained',
+  'broker_demoted',
   'broker_returned',
   'replica_failed',
   'preferred',
@@ -31,7 +33,7 @@ export type ElectionCause = (typeof electionCauses)[number];
  *
  * - `behind`: its broker is active, so it is too far behind the leader or cannot write.
  */
-export type LeaveReason = 'removed' | 'lost_records' | 'fenced' | 'draining' | 'behind';
+export type LeaveReason = 'removed' | 'lost_records' | 'fenced' | 'draining' | 'demoted' | 'behind';
 
 /** A replica that is no longer in sync. */
 export interface LeftReplica {
@@ -68,15 +70,14 @@ export function* replicaChanges(
   { brokers }: MetadataState,
   concerns: (leader: number | undefined) => boolean,
 ): Generator<ReplicaChange> {
-  const statusOf: StatusOf = (id) => brokers.get(id)?.status;
-  for (const change of delta.partitions) if (concerns(change.after?.leader)) yield* changesOf(change, statusOf);
+  for (const change of delta.partitions) if (concerns(change.after?.leader)) yield* changesOf(change, brokers);
 }
 
-type StatusOf = (brokerId: number) => 'active' | 'fenced' | 'draining' | undefined;
+type Brokers = MetadataState['brokers'];
 
 function* changesOf(
   { name: topic, partition, before, after }: PartitionDelta,
-  statusOf: StatusOf,
+  brokers: Brokers,
 ): Generator<ReplicaChange> {
   if (before === undefined || after === undefined) return;
   const { isr, leader } = after;
@@ -86,7 +87,7 @@ function* changesOf(
     return;
   }
   if (after.leaderEpoch !== before.leaderEpoch) {
-    const cause = electionCause(before, after, leader, statusOf);
+    const cause = electionCause(before, after, leader, brokers);
     yield { ...where, kind: 'elected', cause, from: before.leader };
   }
   // The first leader after an offline period is trivially in sync, so no ISR change is reported.
@@ -94,14 +95,15 @@ function* changesOf(
   const entered = isr.filter((id) => !before.isr.includes(id));
   const left = before.isr
     .filter((id) => !isr.includes(id))
-    .map((brokerId) => ({ brokerId, reason: leaveReason(brokerId, after, statusOf) }));
+    .map((brokerId) => ({ brokerId, reason: leaveReason(brokerId, after, brokers) }));
   if (entered.length + left.length > 0) yield { ...where, kind: 'isr', isr, entered, left };
 }
 
-function leaveReason(brokerId: number, { replicas, lostReplicas }: Partition, statusOf: StatusOf): LeaveReason {
+function leaveReason(brokerId: number, { replicas, lostReplicas }: Partition, brokers: Brokers): LeaveReason {
   if (!replicas.includes(brokerId)) return 'removed';
   if (lostReplicas?.some((lost) => lost.brokerId === brokerId)) return 'lost_records';
-  const status = statusOf(brokerId);
+  const { status, demotion } = brokers.get(brokerId) ?? {};
+  if (status !== 'fenced' && demotion?.stage === 'demoted') return 'demoted';
   if (status === 'draining') return 'draining';
   return status === 'active' ? 'behind' : 'fenced';
 }
@@ -110,15 +112,16 @@ function leaveReason(brokerId: number, { replicas, lostReplicas }: Partition, st
  * Derives the cause from the states before and after, because the commands do not contain it. All brokers have the same states and get the same
  * cause.
  */
-function electionCause(before: Partition, after: Partition, leader: number, statusOf: StatusOf): ElectionCause {
+function electionCause(before: Partition, after: Partition, leader: number, brokers: Brokers): ElectionCause {
   if (!before.isr.includes(leader) && !before.eligibleReplicas.includes(leader)) return 'unclean';
   // "streambus cluster recover" makes one replica eligible, whatever it has, and marks the epoch without a leader.
   const isRecovered = before.replicas.length === 1 && before.uncleanEpoch === before.leaderEpoch;
   if (before.leader === undefined) return isRecovered ? 'unclean' : 'broker_returned';
-  const status = statusOf(before.leader);
+  const { status, demotion } = brokers.get(before.leader) ?? {};
   if (status === undefined || status === 'fenced') return 'broker_fenced';
   if (status === 'draining') return 'broker_drained';
   if (!after.replicas.includes(before.leader)) return 'reassigned';
+  if (demotion !== undefined) return 'broker_demoted';
   if (!after.isr.includes(before.leader)) return 'replica_failed';
   return leader === after.replicas[0] ? 'preferred' : 'requested';
 }

@@ -1,4 +1,11 @@
-import { createMetadataStateMachine, type MetadataCommand, type MetadataStateMachine } from '@streambus/metadata';
+import {
+  createMetadataStateMachine,
+  demotionsFromLevel,
+  type MetadataCommand,
+  type MetadataStateMachine,
+  metadataFeature,
+  supportedFeatures,
+} from '@streambus/metadata';
 import { createManualClock, createRecordingLogger, type ManualClock } from '@streambus/runtime/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { ReplicaChangeLogger } from './replica-change-logger.ts';
@@ -84,6 +91,20 @@ describe('changes of replicas', () => {
     createTopic('orders', [[1, 2, 3]]);
     apply({ kind: 'deleteTopic', name: 'orders' });
     expect([elections(), await said()]).toEqual([{}, []]);
+  });
+
+  it('name a demotion as their cause', async () => {
+    for (const id of ids) apply({ kind: 'updateBroker', ...identity(id), supportedFeatures });
+    apply({ kind: 'setFeatureLevel', name: metadataFeature, level: demotionsFromLevel });
+    createTopic('orders', [[3, 2, 1]]);
+    apply({ kind: 'updateBroker', ...identity(3), demotion: { stage: 'demoted', symptom: 'disk', sinceMs: 0 } });
+    apply({ kind: 'changePartition', name: 'orders', partition: 0, ...epochs(), isr: members(2, 1) });
+    expect(await said()).toEqual([
+      '2 info: orders-0 is now led by broker 2: broker 3 is demoted',
+      '2 info: orders-0 is in sync on brokers 2, 1: broker 3 left (demoted)',
+    ]);
+    expect(elections()).toEqual({ broker_demoted: 1 });
+    expect(watches.map(({ meters }) => meters.demotionShrinks.value)).toEqual([0, 1, 0]);
   });
 
   it('are logged by one broker, with one line for equal changes', async () => {

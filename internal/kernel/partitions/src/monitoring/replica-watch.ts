@@ -52,6 +52,7 @@ export function watchReplicas(
       changeLogger?.add(change);
       if (change.kind === 'elected') meters.elected(change.cause);
       if (change.kind === 'isr' && change.left.length > 0) meters.isrShrinks.add();
+      if (change.kind === 'isr' && change.left.some(({ reason }) => reason === 'demoted')) meters.demotionShrinks.add();
       if (change.kind === 'isr' && change.entered.length > 0) meters.isrExpansions.add();
       yield;
     }

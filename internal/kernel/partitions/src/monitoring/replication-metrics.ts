@@ -5,6 +5,7 @@ export interface ReplicationMeters {
   /** Counts the election of this broker as a partition's leader. @param cause - one of {@link electionCauses} */
   elected(cause: string): void;
   readonly isrShrinks: Counter;
+  readonly demotionShrinks: Counter;
   readonly isrExpansions: Counter;
   readonly families: readonly MetricFamily[];
 }
@@ -14,10 +15,12 @@ export function createReplicationMeters(causes: readonly string[]): ReplicationM
   const elections = createMeters(['cause'], createCounter);
   for (const cause of causes) elections.with(cause);
   const isrShrinks = createCounter();
+  const demotionShrinks = createCounter();
   const isrExpansions = createCounter();
   return {
     elected: (cause) => elections.with(cause).add(),
     isrShrinks,
+    demotionShrinks,
     isrExpansions,
     families: [
       declareMetric({
@@ -32,6 +35,12 @@ export function createReplicationMeters(causes: readonly string[]): ReplicationM
         name: 'streambus_isr_shrinks_total',
         help: 'Replicas removed from the in-sync replicas of partitions led by this broker.',
         source: isrShrinks,
+      }),
+      declareMetric({
+        type: 'counter',
+        name: 'streambus_isr_demotion_shrinks_total',
+        help: 'The part of streambus_isr_shrinks_total that removed a demoted broker.',
+        source: demotionShrinks,
       }),
       declareMetric({
         type: 'counter',

@@ -7,6 +7,8 @@ export interface ClientConnection {
   readonly bootstrapBrokers: string[];
   readonly connectTimeout: number;
   readonly requestTimeout: number;
+  /** For the first responses on a connection. By default, long enough for a broker that is starting. */
+  readonly contactTimeout?: number;
   /** Default: neither TLS nor authentication. */
   readonly security?: ClientSecurity;
 }

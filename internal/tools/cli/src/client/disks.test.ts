@@ -9,7 +9,14 @@ const brokers = [{ id: 1, status: 'active' }] as const;
 async function check(call: () => Promise<object>): Promise<void> {
   const { disks, unknown: unknownDisks } = await readDisks({ call } as never, brokers);
   const { budgets, unknown: unknownBudgets } = await findTightBudgets({ call } as never, brokers);
-  const cluster = { brokers, offline: 0, underReplicated: 0, lostReplicas: [], listenerProblem: null };
+  const cluster = {
+    brokers,
+    brokerProblems: [],
+    offline: 0,
+    underReplicated: 0,
+    lostReplicas: [],
+    listenerProblem: null,
+  };
   requireHealthy({ ...cluster, disks, budgets, unknownDisks, unknownBudgets } as never);
 }
 

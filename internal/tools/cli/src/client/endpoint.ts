@@ -11,6 +11,12 @@ import { describeFailure, openBroker } from './open-broker.ts';
 /** StreamBus's own APIs begin here. Brokers do not advertise them. */
 const firstOwnKey = 1000;
 
+interface FailedCall {
+  readonly failure: unknown;
+  /** Whether the request has failed, and not the attempt to connect. */
+  readonly wasOpen: boolean;
+}
+
 /**
  * One or more broker addresses. A request goes to the first that responds, in the newest version that both sides
  * support.
@@ -21,6 +27,8 @@ export class Endpoint {
   readonly #given: ClientConnection;
   /** By address. */
   readonly #idle = new Map<string, BrokerConnection>();
+  /** Tried last, so that a broker that goes silent delays a long command only once. */
+  readonly #failed = new Set<string>();
   #reached: Promise<ClientConnection> | undefined;
 
   constructor(connection: ClientConnection, what: string) {
@@ -41,24 +49,41 @@ export class Endpoint {
   async call<A extends Api>(api: A, request: RequestFor<A>, limits: CallLimits): Promise<ResponseOf<A>> {
     const connection = await this.connection();
     const failures: string[] = [];
-    for (const address of connection.bootstrapBrokers) {
-      let broker = this.#takeIdle(address);
-      try {
-        broker ??= await openBroker(address, connection);
-        const version = limits.version ?? this.#negotiate(broker, api, limits.maxVersion);
-        return await broker.call(api, request, { version });
-      } catch (thrown) {
-        rethrowProgrammingError(thrown);
-        const isOpen = broker !== undefined;
-        // Another address would not help with an error of the request.
-        if (isOpen && !(thrown instanceof ConnectionError)) throw thrown;
-        failures.push(await this.#explain(address, api, thrown, isOpen));
-      } finally {
-        if (broker !== undefined) this.#release(address, broker);
-      }
+    const rank = (address: string): number => Number(this.#failed.has(address));
+    for (const address of connection.bootstrapBrokers.toSorted((one, other) => rank(one) - rank(other))) {
+      let result = await this.#send(address, connection, api, request, limits);
+      // An isolated broker closes connections to send clients away, but serves a new one for a moment.
+      if ('failure' in result && wasClosed(result) && isRead(api, request))
+        result = await this.#send(address, connection, api, request, limits);
+      if ('response' in result) return result.response;
+      if (!wasClosed(result)) this.#failed.add(address);
+      failures.push(await this.#explain(address, api, result));
     }
     const message = `${this.what}: no StreamBus broker responds: ${failures.join('; ')}; name another with --bootstrap`;
     throw new CliError('CLI_FAILED', message);
+  }
+
+  async #send<A extends Api>(
+    address: string,
+    connection: ClientConnection,
+    api: A,
+    request: RequestFor<A>,
+    limits: CallLimits,
+  ): Promise<{ readonly response: ResponseOf<A> } | FailedCall> {
+    let broker = this.#takeIdle(address);
+    try {
+      broker ??= await openBroker(address, connection);
+      const version = limits.version ?? this.#negotiate(broker, api, limits.maxVersion);
+      return { response: await broker.call(api, request, { version }) };
+    } catch (failure) {
+      rethrowProgrammingError(failure);
+      const wasOpen = broker !== undefined;
+      // Another address would not help with an error of the request.
+      if (wasOpen && !(failure instanceof ConnectionError)) throw failure;
+      return { failure, wasOpen };
+    } finally {
+      if (broker !== undefined) this.#release(address, broker);
+    }
   }
 
   #takeIdle(address: string): BrokerConnection | undefined {
@@ -82,12 +107,10 @@ export class Endpoint {
     throw new CliError('CLI_FAILED', `${this.what}: ${reason}`);
   }
 
-  /** @param wasOpen - whether the request has failed, and not the attempt to connect */
-  async #explain(address: string, api: Api, thrown: unknown, wasOpen: boolean): Promise<string> {
+  async #explain(address: string, api: Api, call: FailedCall): Promise<string> {
     const connection = await this.connection();
-    if (!wasOpen || !(thrown instanceof ConnectionError) || thrown.problem === 'timeout')
-      return describeFailure(address, thrown, connection.requestTimeout);
-    if (thrown.cause instanceof KafkaError) return `${address} does not respond like a StreamBus broker`;
+    if (!wasClosed(call)) return describeFailure(address, call.failure, connection.requestTimeout);
+    if (call.failure.cause instanceof KafkaError) return `${address} does not respond like a StreamBus broker`;
     // A broker closes the connection when it receives an unknown request.
     const running =
       api.key < firstOwnKey ? undefined : await openBroker(address, connection).catch(fallbackTo(undefined));
@@ -96,4 +119,14 @@ export class Endpoint {
       ? `${address} closed the connection without a response`
       : `${address} does not know this request; upgrade it first if it is an earlier version of StreamBus`;
   }
+}
+
+function wasClosed(call: FailedCall): call is FailedCall & { readonly failure: ConnectionError } {
+  return call.wasOpen && call.failure instanceof ConnectionError && call.failure.problem !== 'timeout';
+}
+
+function isRead({ name }: Api, request: object): boolean {
+  return (
+    /^(Describe|List|Find|Metadata|OffsetFetch)/.test(name) || ('action' in request && request.action === 'describe')
+  );
 }

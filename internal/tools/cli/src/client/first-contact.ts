@@ -1,6 +1,7 @@
 import { type BrokerConnection, ConnectionError } from '@streambus/client/connection';
 import { apis } from '@streambus/kafka';
-import { rethrowProgrammingError } from '@streambus/runtime';
+import { fallbackTo, rethrowProgrammingError } from '@streambus/runtime';
+import { nodeClock } from '@streambus/runtime/node';
 import type { SaslMechanism } from '@streambus/security';
 import { isLoopback, parseSocketAddress } from '@streambus/settings';
 import { CliError } from '../base/errors.ts';
@@ -11,14 +12,18 @@ import { describeFailure, isRefusal, openBroker } from './open-broker.ts';
 
 /** A starting broker accepts connections, and responds when it is ready. */
 const responseTimeoutMs = 15_000;
+/** How much later than the fastest broker one may respond, and still be used because it is listed earlier. */
+const headStartMs = 250;
 /** The lowest version in which an empty list stands for no topic. */
 const metadataVersion = 1;
+/** The lowest version with the field `isUnconfirmed`. */
+const taggedMetadataVersion = 9;
 
 /**
  * Connects to all addresses at once and authenticates, without the client's retries, so that a mistake shows at once.
  *
  * @param what - the beginning of the error message
- * @returns the connection with the mechanism that has worked
+ * @returns the connection with the mechanism that has worked, and a responding broker as its first address
  * @throws CliError if no Kafka broker responds; the message describes each address
  */
 export async function requireBroker(connection: ClientConnection, what: string): Promise<ClientConnection> {
@@ -53,20 +58,27 @@ interface Contact {
   readonly connection: ClientConnection;
   readonly address: string;
   readonly broker: BrokerConnection;
+  /** Whether it says that it has lost the controller. It is asked only if there are other addresses. */
+  readonly isUnconfirmed: boolean;
 }
 
 /** Like {@link requireBroker}, and leaves the connection open for the caller to close. */
 export async function contactBroker(connection: ClientConnection, what: string): Promise<Contact> {
-  const attempts = connection.bootstrapBrokers.map((address) => tryMechanisms(address, connection));
+  const attempts = connection.bootstrapBrokers.map((address) => contactAddress(address, connection));
   try {
-    const first = await Promise.any(attempts);
+    const first = await firstInOrder(attempts);
     for (const attempt of attempts) attempt.then((other) => other === first || other.broker.close()).catch(() => {});
-    return first;
+    const bootstrapBrokers = [...new Set([first.address, ...connection.bootstrapBrokers])];
+    return { ...first, connection: { ...first.connection, bootstrapBrokers } };
   } catch (thrown) {
     const failures: readonly unknown[] = (thrown as AggregateError).errors;
     const found = failures.map((failure, at) => {
       rethrowProgrammingError(failure);
-      return describeFailure(connection.bootstrapBrokers[at] ?? '', failure, responseTimeoutMs);
+      return describeFailure(
+        connection.bootstrapBrokers[at] ?? '',
+        failure,
+        connection.contactTimeout ?? responseTimeoutMs,
+      );
     });
     // Any other broker would refuse the command too.
     const message = failures.every(isRefusal)
@@ -76,21 +88,42 @@ export async function contactBroker(connection: ClientConnection, what: string):
   }
 }
 
-async function contact(address: string, connection: ClientConnection): Promise<Contact> {
-  const broker = await openBroker(address, connection, responseTimeoutMs);
-  // A broker that requires authentication responds to ApiVersions, and closes the connection at the next request.
-  if (connection.security?.credentials === undefined) {
-    const limits = { version: metadataVersion, timeoutMs: responseTimeoutMs };
-    await broker.call(apis.metadata, { topics: [] }, limits).catch((thrown) => {
-      broker.close();
-      throw thrown;
-    });
+/** Keeps to the given order among healthy brokers, so that a command sees what the one before it has changed. */
+async function firstInOrder(attempts: readonly Promise<Contact>[]): Promise<Contact> {
+  const fastest = await Promise.any(attempts);
+  if (attempts.length === 1) return fastest;
+  const late = Promise.withResolvers<never>();
+  const timer = nodeClock.setTimer(headStartMs, () => late.reject(new Error('another broker responds sooner')));
+  try {
+    for (const attempt of attempts) {
+      const reached = await Promise.race([attempt, late.promise]).catch(fallbackTo(undefined));
+      if (reached?.isUnconfirmed === false) return reached;
+    }
+    return fastest;
+  } finally {
+    timer.cancel();
   }
-  return { connection, address, broker };
 }
 
-/** Tries mechanisms until authentication succeeds. */
-async function tryMechanisms(address: string, given: ClientConnection): Promise<Contact> {
+async function contact(address: string, connection: ClientConnection): Promise<Contact> {
+  const { contactTimeout: timeoutMs = responseTimeoutMs } = connection;
+  const broker = await openBroker(address, connection, timeoutMs);
+  const hasChoice =
+    connection.bootstrapBrokers.length > 1 &&
+    broker.versionOf(apis.metadata, taggedMetadataVersion) === taggedMetadataVersion;
+  // A broker that requires authentication responds to ApiVersions, and closes the connection at the next request.
+  if (!hasChoice && connection.security?.credentials !== undefined)
+    return { connection, address, broker, isUnconfirmed: false };
+  const limits = { version: hasChoice ? taggedMetadataVersion : metadataVersion, timeoutMs };
+  const { isUnconfirmed } = await broker.call(apis.metadata, { topics: [] }, limits).catch((thrown) => {
+    broker.close();
+    throw thrown;
+  });
+  return { connection, address, broker, isUnconfirmed: isUnconfirmed === true };
+}
+
+/** Connects to one address, and tries mechanisms until authentication succeeds. @throws ClientError */
+export async function contactAddress(address: string, given: ClientConnection): Promise<Contact> {
   const { security = {} } = given;
   if (security.credentials === undefined) return contact(address, given);
   const refused: SaslMechanism[] = [];

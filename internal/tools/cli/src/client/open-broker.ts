@@ -36,8 +36,8 @@ const withFlags: Partial<Record<ConnectionProblem, string>> = {
  */
 export async function openBroker(
   address: string,
-  { clientId, connectTimeout, requestTimeout, security = {} }: ClientConnection,
-  responseTimeoutMs: number = requestTimeout,
+  { clientId, connectTimeout, requestTimeout, contactTimeout, security = {} }: ClientConnection,
+  responseTimeoutMs: number = contactTimeout ?? requestTimeout,
 ): Promise<BrokerConnection> {
   const target = parseSocketAddress(address) ?? { host: '', port: 0 };
   const tls = security.tls as TlsOptions | undefined;

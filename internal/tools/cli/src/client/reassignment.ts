@@ -7,9 +7,11 @@ import {
   partitionName,
   readMetadata,
 } from '@streambus/client/admin';
-import { type PartitionReplicas, planReassignment } from '@streambus/metadata';
+import type { PartitionReplicas } from '@streambus/metadata';
 import { countedPartitions } from '@streambus/runtime';
 import { CliError } from '../base/errors.ts';
+import type { OnWarning } from '../output/warning.ts';
+import { planAroundDemotions, readDemotedBrokers } from './demotions.ts';
 import { describeBrokers } from './describe-brokers.ts';
 import { changeSettings } from './dynamic-settings.ts';
 import { describeHiddenReplicas } from './hidden-replicas.ts';
@@ -43,12 +45,17 @@ export type Wish =
   | { readonly kind: 'explicit'; readonly partitions: readonly PartitionReplicas[] };
 
 /** Plans the moves from the current state to the goal. Moves in progress count as done. */
-export async function planMoves(transport: CommandTransport, wish: Wish): Promise<readonly PlannedMove[]> {
+export async function planMoves(
+  transport: CommandTransport,
+  wish: Wish,
+  onWarning: OnWarning,
+): Promise<readonly PlannedMove[]> {
   await requireVisible(transport, wish);
   const present = await presentReplicas(transport);
-  const wanted = wish.kind === 'explicit' ? wish.partitions : await plannedFor(transport, wish, present);
+  const demoted = await readDemotedBrokers(transport);
+  const wanted = wish.kind === 'explicit' ? wish.partitions : await plannedFor(transport, wish, present, demoted);
   const known = new Map(present.map((each) => [`${each.name}-${each.partition}`, each.replicas]));
-  return wanted.flatMap(({ name: topic, partition, replicas: to }) => {
+  const moves = wanted.flatMap(({ name: topic, partition, replicas: to }) => {
     const from = known.get(`${topic}-${partition}`);
     if (from === undefined) {
       const partitions = present.filter(({ name }) => name === topic).length;
@@ -59,6 +66,13 @@ export async function planMoves(transport: CommandTransport, wish: Wish): Promis
       ? []
       : [{ topic, partition, from, to }];
   });
+  const id = demoted.find((each) => moves.some(({ from, to }) => to.includes(each) && !from.includes(each)));
+  if (id !== undefined)
+    onWarning(
+      `broker ${id} is demoted: moves to it may not complete until it has recovered, or until "streambus cluster resume ${id}"`,
+      'SB_BROKER_DEMOTED',
+    );
+  return moves;
 }
 
 /** @throws CliError if the goal includes partitions that the user may not describe, which a plan would leave out */
@@ -84,6 +98,7 @@ async function plannedFor(
   transport: CommandTransport,
   wish: Exclude<Wish, { kind: 'explicit' }>,
   partitions: readonly PartitionReplicas[],
+  demoted: readonly number[],
 ): Promise<readonly PartitionReplicas[]> {
   const registered = await describeBrokers(transport);
   const leaving = wish.kind === 'leave' ? wish.brokerIds : [];
@@ -109,12 +124,8 @@ async function plannedFor(
   const { count, topics } = ('replicas' in wish && wish.replicas) || {};
   const unknownTopic = topics?.find((topic) => !partitions.some(({ name }) => name === topic));
   if (unknownTopic !== undefined) throw new CliError('CLI_FAILED', `there is no topic ${unknownTopic}`);
-  return planReassignment({
-    brokers,
-    partitions,
-    isSpread: wish.kind === 'spread',
-    replicasOf: ({ name }) => (topics?.includes(name) === false ? undefined : count),
-  });
+  const replicasOf = ({ name }: { readonly name: string }) => (topics?.includes(name) === false ? undefined : count);
+  return planAroundDemotions({ brokers, partitions, isSpread: wish.kind === 'spread', replicasOf }, demoted);
 }
 
 /** The reassignments in progress. */

@@ -22,14 +22,18 @@ export interface CommandTransport extends AdminTransport {
  * controller go to a bootstrap broker, which forwards them.
  *
  * @param what - the beginning of error messages
- * @param options - `returnsErrorsOf`: an API whose refusals the caller explains, so they are returned as responses
+ * @param options - `returnsErrorsOf`: an API whose refusals the caller explains, so they are returned as responses.
+ *   `brokerTimeoutMs`: for each step of connecting to a broker other than the bootstrap broker
  */
 export function createTransport(
   connection: ClientConnection,
   what: string,
-  options: { readonly returnsErrorsOf?: Api } = {},
+  options: { readonly returnsErrorsOf?: Api; readonly brokerTimeoutMs?: number } = {},
 ): CommandTransport {
   const bootstrap = new Endpoint(connection, what);
+  const { brokerTimeoutMs: timeoutMs } = options;
+  const direct =
+    timeoutMs === undefined ? connection : { ...connection, connectTimeout: timeoutMs, contactTimeout: timeoutMs };
   const endpoints = new Map<string, Endpoint>();
   let brokers: MetadataResponse['brokers'] = [];
 
@@ -42,7 +46,7 @@ export function createTransport(
     if (broker === undefined) throw new CliError('CLI_FAILED', `${what}: broker ${id} is not running`);
     const address = formatSocketAddress(broker);
     const endpoint =
-      endpoints.get(address) ?? new Endpoint({ ...connection, bootstrapBrokers: [address] }, `${what} of broker ${id}`);
+      endpoints.get(address) ?? new Endpoint({ ...direct, bootstrapBrokers: [address] }, `${what} of broker ${id}`);
     endpoints.set(address, endpoint);
     return endpoint;
   };
@@ -130,6 +134,7 @@ const describing: ReadonlySet<string> = new Set([
   ...['DescribeQuorum', 'DescribeReplicas', 'DescribeUserScramCredentials', 'ListGroups'],
   'DescribeBudgets',
   'DescribeDisks',
+  'DescribeHealth',
   'ListPartitionReassignments',
 ]);
 const describingConfigs: ReadonlySet<string> = new Set(['DescribeClientQuotas', 'ListConfigResources']);
@@ -144,6 +149,9 @@ function clusterPermission({ name }: Api, request: object): RequiredPermission {
   return { operation: isDescribing ? 'describe' : 'alter', type: 'cluster' };
 }
 
+/** The broker that was asked knows no controller. */
+export class MissingControllerError extends CliError {}
+
 /**
  * Rejects when a call takes long because no controller is elected: the broker would only say so after its time limit. Otherwise never settles.
  *
@@ -155,7 +163,8 @@ async function rejectWithoutController(connection: ClientConnection, what: strin
     if (ended.aborted) break;
     const waitsFor = await findMissingController(connection);
     if (waitsFor === undefined) break;
-    if (waitsFor !== '') throw new CliError('CLI_FAILED', `${what}: ${describeMissingController(waitsFor)}`);
+    if (waitsFor !== '')
+      throw new MissingControllerError('CLI_FAILED', `${what}: ${describeMissingController(waitsFor)}`);
   }
   return new Promise(() => {});
 }

@@ -72,6 +72,8 @@ const examples: Readonly<Record<string, readonly string[]>> = {
   'cluster replace': ['cluster replace 4'],
   'cluster remove': ['cluster remove 4 --move'],
   'cluster drain': ['cluster drain 4', 'cluster drain 4 --undo'],
+  'cluster demote': ['cluster demote 4'],
+  'cluster resume': ['cluster resume 4'],
   'cluster transfer-leader': ['cluster transfer-leader', 'cluster transfer-leader 2'],
   'users add': ['users add alice', 'users add alice --new-password-file alice.txt'],
   'users list': ['users list', 'users list alice --json'],

@@ -42,6 +42,7 @@ function sample(atMs: number, ends: readonly number[], lag: number, changes: Par
     partitions,
     groups: [{ group: 'billing', state: 'Stable', lag }],
     balance: undefined,
+    brokerProblems: [],
   };
 }
 
@@ -61,4 +62,14 @@ it('compares offsets with those before, also after a topic was created again', (
 it('names the worst problem first', () => {
   const { problems } = reportOn(sample(0, [0, 0, 0], 0, { leader: -1, inSync: 1 }), undefined);
   expect(problems).toEqual(['1 partition without a leader: orders-1', 'broker 2 is fenced']);
+});
+
+it('names a demoted broker before the partitions that lack it', () => {
+  const summary = 'broker 2 is demoted: its disk is slow';
+  const problem = { kind: 'demoted', broker: 2, symptom: 'disk', peer: null, sinceMs: 0, partitions: [], remedy: '' };
+  const now = { ...sample(0, [0, 0, 0], 0, { replicas: 3 }), brokerProblems: [{ ...problem, summary }] };
+  expect(reportOn(now, undefined).problems).toEqual([
+    summary,
+    '1 partition with a replica that is not in sync: orders-1',
+  ]);
 });

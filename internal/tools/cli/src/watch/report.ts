@@ -91,7 +91,7 @@ function isInternal({ topic }: { readonly topic: string }): boolean {
   return topic.startsWith('__');
 }
 
-function problemsOf({ cluster, partitions }: Sample): readonly string[] {
+function problemsOf({ cluster, partitions, brokerProblems }: Sample): readonly string[] {
   const count = (some: readonly SampledPartition[], are: string): readonly string[] => {
     if (some.length === 0) return [];
     // List user topics first, because they are more recognizable than internal ones.
@@ -110,6 +110,7 @@ function problemsOf({ cluster, partitions }: Sample): readonly string[] {
       'without a leader',
     ),
     ...down.map(({ id, status }) => `broker ${id} is ${status}`),
+    ...brokerProblems.map(({ summary }) => summary),
     ...count(
       partitions.filter(({ leader, replicas, inSync }) => leader >= 0 && inSync < replicas),
       'with a replica that is not in sync',

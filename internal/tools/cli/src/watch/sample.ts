@@ -1,3 +1,4 @@
+import type { BrokerProblem } from '@streambus/broker-api';
 import {
   listGroups,
   listOffsets,
@@ -9,10 +10,10 @@ import {
 } from '@streambus/client/admin';
 import { type Clock, fallbackTo } from '@streambus/runtime';
 import { type Balance, readBalance } from '../client/balance.ts';
+import { readBrokerProblems } from '../client/broker-problems.ts';
 import type { ClientConnection } from '../client/client-connection.ts';
-import { describeCluster } from '../client/cluster-description.ts';
 import type { ClusterDescription } from '../client/described-cluster.ts';
-import { createTransport } from '../client/transport.ts';
+import { reachCluster } from '../client/reach-cluster.ts';
 
 export interface SampledPartition {
   readonly topic: string;
@@ -30,6 +31,7 @@ export interface Sample {
   readonly timeMs: number;
   readonly monotonicMs: number;
   readonly cluster: ClusterDescription;
+  readonly brokerProblems: readonly BrokerProblem[];
   readonly partitions: readonly SampledPartition[];
   readonly groups: readonly { readonly group: string; readonly state: string; readonly lag: number | null }[];
   /** Undefined if there is no controller, or it runs an older version. */
@@ -40,10 +42,11 @@ const what = 'cannot watch the cluster';
 
 /** Asks the cluster for everything that is shown. @throws CliError if no broker responds */
 export async function takeSample(connection: ClientConnection, clock: Clock): Promise<Sample> {
-  const transport = createTransport(connection, what);
-  const [cluster, { brokers, partitions }] = await Promise.all([describeCluster(transport), readMetadata(transport)]);
+  const { transport, cluster } = await reachCluster(connection, what);
+  const { brokers, partitions } = await readMetadata(transport);
   const monotonicMs = clock.monotonicMs();
-  const [ends, { groups }, balance] = await Promise.all([
+  const [{ brokerProblems }, ends, { groups }, balance] = await Promise.all([
+    readBrokerProblems(connection, cluster),
     listOffsets(transport, partitions, logEnd),
     listGroups(transport, [...brokers.keys()]),
     cluster.controller < 0 ? undefined : readBalance(transport).catch(fallbackTo(undefined)),
@@ -53,6 +56,7 @@ export async function takeSample(connection: ClientConnection, clock: Clock): Pr
     timeMs: clock.wallTimeMs(),
     monotonicMs,
     cluster,
+    brokerProblems,
     balance,
     partitions: partitions.map(({ topic, partition, leader, replicas, inSyncReplicas }) => ({
       topic,

@@ -8,6 +8,7 @@ import {
 import { apis, type ResponseOf } from '@streambus/kafka';
 import { reportIfProgrammingError } from '@streambus/runtime';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
+import { readBrokerProblems } from '../cluster/read-broker-problems.ts';
 import { readDiskReports } from '../cluster/read-disks.ts';
 import { requireSuccess } from '../http/console-error.ts';
 import type { BrokerDescription, ClusterDescription } from '../schemas/cluster.ts';
@@ -23,13 +24,15 @@ const timeoutMs = 2000;
 export async function describeCluster(cluster: ClusterClient, clusterId: string): Promise<ClusterDescription> {
   const known = await cluster.call('any', describeKnownBrokers, {});
   requireSuccess(known.errorCode, 'the cluster', 'Describe');
-  const [described, disks] = await Promise.all([
+  const [described, disks, problems] = await Promise.all([
     known.controllerId < 0
       ? describeWithoutController(cluster, clusterId, known)
       : describeWithController(cluster, clusterId),
     readDiskReports(cluster),
+    readBrokerProblems(cluster, known.brokers),
   ]);
-  return { ...described, brokers: described.brokers.map((broker) => withDiskReport(broker, disks)) };
+  const brokers = described.brokers.map((broker) => withDiskReport(broker, disks));
+  return { ...described, brokers, ...(problems.length > 0 && { brokerProblems: [...problems] }) };
 }
 
 /** Brokers pass these reports on, so there is one also for a broker that is fenced. */

@@ -1,4 +1,4 @@
-import { describeDisk, needsAttention, refusesRecords } from '@streambus/broker-api';
+import { describeDisk, isDemotion, needsAttention, refusesRecords } from '@streambus/broker-api';
 import type { BrokerHealth, MirrorHealth, Overview } from '../schemas/overview.ts';
 import { counted, type Findings, minutes, named } from './findings.ts';
 import type { TopicState } from './read-activity.ts';
@@ -21,6 +21,14 @@ export function assessBrokers(findings: Findings, cluster: ClusterFacts): void {
     });
     findings.addUnknown('Partitions', 'Without a controller, the leaders and in-sync replicas may be outdated.');
   }
+  for (const problem of cluster.brokerProblems ?? []) {
+    // Clients do not wait for a demoted broker.
+    findings.add(isDemotion(problem) ? 'warning' : 'critical', {
+      summary: problem.summary.replace(/^broker/, 'Broker'),
+      remedy: problem.remedy,
+      section: 'cluster',
+    });
+  }
   const down = idsOf(brokers.filter((broker) => !isRunning(broker)));
   if (down.length > 0) {
     findings.add('warning', {
@@ -37,7 +45,8 @@ export function assessBrokers(findings: Findings, cluster: ClusterFacts): void {
       section: 'cluster',
     });
   }
-  const checks = failedChecks.filter((name) => name !== 'metadata quorum' || hasController);
+  // Isolation and a missing controller are reported above.
+  const checks = failedChecks.filter((name) => name !== 'isolation' && (name !== 'metadata quorum' || hasController));
   if (checks.length > 0) {
     const isQuorumOnly = checks.every((name) => name === 'metadata quorum');
     const subject = isQuorumOnly ? 'that the other brokers run and can be reached' : 'its log and its disk';
@@ -75,7 +84,9 @@ export function assessPartitions(findings: Findings, cluster: ClusterFacts, topi
   if (underReplicated > 0) {
     findings.add('warning', {
       summary: `${counted(underReplicated, 'under-replicated partition')}${including((topic) => topic.isUnderReplicated)}`,
-      remedy: 'Replicas catch up once their broker runs. If it does, check its disk and its network.',
+      remedy: cluster.brokerProblems?.some(({ kind }) => kind === 'demoted')
+        ? 'A demoted broker is kept out of the in-sync replicas, so that producers do not wait for it.'
+        : 'Replicas catch up once their broker runs. If it does, check its disk and its network.',
       section: 'cluster',
     });
   }

@@ -146,3 +146,16 @@ it('shows a budget that is nearly full, full, or not measured', () => {
     { summary: 'The budget jobs of broker 1 is 80% full', remedy: 'The largest user is mails. Add workers.' },
   ]);
 });
+
+it.each([
+  ['demoted', 'warning'],
+  ['slow', 'critical'],
+])('the overview names a %s broker, as %s', (kind, status) => {
+  const texts = { summary: `broker 1 is ${kind}`, remedy: 'Check its disk.' };
+  const problem = { kind, broker: 1, symptom: 'disk', peer: null, sinceMs: null, partitions: [], ...texts };
+  expect(assess({ ...healthy, ...withCluster({ brokerProblems: [problem] }) })).toMatchObject({
+    status,
+    problems: [{ summary: `Broker 1 is ${kind}`, remedy: texts.remedy }],
+    brokers: [{ id: 0 }, { id: 1, problem: kind }],
+  });
+});

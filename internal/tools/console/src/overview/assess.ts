@@ -45,7 +45,10 @@ function assessCluster(findings: Findings, facts: Facts): Pick<Overview, 'broker
   const backup = assessBackup(findings, cluster);
   assessMirrors(findings, cluster.mirrors);
   return {
-    brokers: [...cluster.brokers],
+    brokers: cluster.brokers.map((broker) => {
+      const problem = cluster.brokerProblems?.find((each) => each.broker === broker.id)?.kind;
+      return problem === undefined ? broker : { ...broker, problem };
+    }),
     backup,
     mirrors: cluster.mirrors === undefined ? null : [...cluster.mirrors],
   };

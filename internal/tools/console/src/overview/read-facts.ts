@@ -1,10 +1,11 @@
-import type { BrokerNearMiss } from '@streambus/broker-api';
+import type { BrokerNearMiss, BrokerProblem } from '@streambus/broker-api';
 import { type DiskReport, describeBackup, describeKnownBrokers } from '@streambus/broker-api';
 import { describeQueue, type QueueDescription } from '@streambus/client/admin';
 import { apis, isInternalTopic } from '@streambus/kafka';
 import { type Clock, createTurns, fallbackTo, mapLimited } from '@streambus/runtime';
 import { type AccessClient, clusterResource, formatPrincipal } from '@streambus/security';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
+import { readBrokerProblems } from '../cluster/read-broker-problems.ts';
 import { readDiskReports } from '../cluster/read-disks.ts';
 import { requireSuccess } from '../http/console-error.ts';
 import type { BrokerHealth, MirrorHealth } from '../schemas/overview.ts';
@@ -37,6 +38,7 @@ export interface ClusterFacts {
   readonly waitsFor: string;
   readonly partitions: PartitionCounts;
   readonly brokers: readonly BrokerHealth[];
+  readonly brokerProblems?: readonly BrokerProblem[];
   /** Brokers of earlier versions have none. */
   readonly diskReports?: readonly DiskReport[];
   /** A machine has at most one replica of a partition, however many brokers it runs. */
@@ -113,13 +115,14 @@ async function readCluster({ cluster, local, mirrors }: FactSources): Promise<Cl
     return { id, status, disk: hasNoSize ? null : disk, isInMemory: hasNoSize && local.isInMemory, backup };
   };
   const running = known.brokers.filter(isRunning).map(({ brokerId }) => brokerId);
-  const [diskReports, brokers, mirrored, budgets, nearMisses] = await Promise.all([
+  const [diskReports, brokers, mirrored, budgets, nearMisses, brokerProblems] = await Promise.all([
     readDiskReports(cluster),
     Promise.all(known.brokers.toSorted((one, other) => one.brokerId - other.brokerId).map(readBroker)),
     // A request would load the mirror service.
     local.hasMirrors() ? mirrors.read(cluster).catch(fallbackTo(undefined)) : [],
     readBudgets(cluster, running),
     readNearMisses(cluster, running),
+    readBrokerProblems(cluster, known.brokers),
   ]);
   return {
     brokerId: cluster.brokerId,
@@ -129,6 +132,7 @@ async function readCluster({ cluster, local, mirrors }: FactSources): Promise<Cl
     waitsFor: known.waitsFor,
     partitions: local.partitionCounts(),
     brokers,
+    brokerProblems,
     diskReports,
     machines: new Set(known.brokers.map(({ machine }) => machine)).size,
     mirrors: mirrored,

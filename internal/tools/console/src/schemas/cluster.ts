@@ -36,6 +36,20 @@ export const brokerDescription = z.object({
 });
 export type BrokerDescription = z.infer<typeof brokerDescription>;
 
+const brokerProblem = z.object({
+  kind: z.string().describe('`demoted`, `recovering`, `slow` (but not demoted), `isolated` or `failed_logs`'),
+  broker: z.number(),
+  symptom: z
+    .string()
+    .nullable()
+    .describe('why it is slow or demoted: `disk`, `process`, `network`, `link` or `operator`'),
+  peer: z.number().nullable().describe('the other end of a bad link'),
+  sinceMs: z.number().nullable().describe('Unix time of a demotion'),
+  partitions: z.array(z.string()).describe('up to 100 with a failed log'),
+  summary: z.string(),
+  remedy: z.string(),
+});
+
 export const clusterDescription = z.object({
   clusterId: z.string(),
   controller: z
@@ -48,6 +62,7 @@ export const clusterDescription = z.object({
     .string()
     .describe('why no controller is elected, and what to do; empty while there is one or an election runs'),
   brokers: z.array(brokerDescription),
+  brokerProblems: z.array(brokerProblem).optional().describe('absent: no broker reports one'),
   topics: z.number(),
   partitions: z.number(),
   offline: z.number().describe('partitions without a leader'),

@@ -17,6 +17,7 @@ const brokerHealth = z.object({
     .nullable()
     .describe('null: unknown, unless `isInMemory`'),
   isInMemory: z.boolean(),
+  problem: z.string().optional().describe('the `kind` of its first entry in `brokerProblems` of `GET /cluster`'),
   backup: z
     .object({
       isConfigured: z.boolean(),

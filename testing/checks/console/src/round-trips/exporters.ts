@@ -26,7 +26,7 @@ export const withoutPartner: Readonly<Record<string, readonly string[]>> = {
     'delayed deliver|delete',
     'schedules create|pause|resume|run|delete',
     'transactions abort',
-    'cluster replace|remove|drain|transfer-leader|elect-leader|recover',
+    'cluster replace|remove|drain|demote|resume|transfer-leader|elect-leader|recover',
     'cluster upgrade finalize',
     'mirror alter|pause|resume|stop',
     'backup move|reset',

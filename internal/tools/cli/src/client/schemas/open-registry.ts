@@ -1,3 +1,4 @@
+import { fallbackTo } from '@streambus/runtime';
 import { CliError } from '../../base/errors.ts';
 import type { ClientConnection } from '../client-connection.ts';
 import { requireBroker } from '../first-contact.ts';
@@ -12,7 +13,12 @@ export function openRegistry(option: string, given: string | undefined, connecti
   // The brokers serve both protocols on one port, and Kafka's tells more about a mistake in TLS or credentials.
   const diagnose =
     given === undefined ? () => requireBroker(connection, 'cannot reach the schema registry') : undefined;
-  return new RegistryClient({ urls, diagnose, credentials: security?.credentials, tls: security?.tls });
+  // A silent first address would otherwise cost a whole timeout.
+  const findUrl = async (): Promise<string | undefined> => {
+    const reached = urls.length > 1 ? await diagnose?.().catch(fallbackTo(undefined)) : undefined;
+    return reached && `${scheme}://${reached.bootstrapBrokers[0]}`;
+  };
+  return new RegistryClient({ urls, findUrl, diagnose, credentials: security?.credentials, tls: security?.tls });
 }
 
 /** @throws CliError CLI_USAGE */

@@ -18,6 +18,8 @@ export interface RegistryAccess {
   readonly credentials?: SaslCredentials | undefined;
   /** For `https`; default: the CA certificates of Node.js. */
   readonly tls?: ClientTlsOptions | undefined;
+  /** Finds one of the URLs that responds, before the first request. */
+  readonly findUrl?: (() => Promise<string | undefined>) | undefined;
   /** Called if there is no response, or authentication fails. It throws if it finds a more precise cause. */
   readonly diagnose?: (() => Promise<unknown>) | undefined;
 }
@@ -55,6 +57,7 @@ export class RegistryClient {
   readonly #access: RegistryAccess;
   readonly #urls: string[];
   readonly #agents: { readonly http: Agent; readonly https: TlsAgent };
+  #ordered: Promise<void> | undefined;
 
   constructor(access: RegistryAccess) {
     this.#access = access;
@@ -74,6 +77,8 @@ export class RegistryClient {
 
   /** @throws RefusedRequest; CliError if the registry cannot be reached */
   async ask<T>(method: string, path: string, body?: object): Promise<T> {
+    this.#ordered ??= this.#preferResponding();
+    await this.#ordered;
     const { status, text } = await this.#send(method, path, body === undefined ? undefined : JSON.stringify(body));
     if (status === 401) {
       await this.#access.diagnose?.();
@@ -120,6 +125,11 @@ export class RegistryClient {
   close(): void {
     this.#agents.http.destroy();
     this.#agents.https.destroy();
+  }
+
+  async #preferResponding(): Promise<void> {
+    const url = await this.#access.findUrl?.();
+    this.#urls.sort((one, other) => Number(other === url) - Number(one === url));
   }
 
   /** @param limits - the page sizes to try. Those that are too large are removed. */

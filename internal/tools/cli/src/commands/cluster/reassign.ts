@@ -19,6 +19,7 @@ import { type CommandTransport, createTransport } from '../../client/transport.t
 import { addAliases } from '../../options/kafka-options.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
+import { createWarner } from '../../output/warning.ts';
 import { readFileOption } from '../../records/input.ts';
 
 const form = '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,2,3]}]}';
@@ -85,7 +86,7 @@ async function reassign(options: ReassignOptions, context: CliContext): Promise<
   if (options.cancel === true) return cancel(transport, options, context);
   // A plan counts the reassignments in progress as done, so their results are checked too.
   const earlier = options.wait === true ? await listMoves(transport) : [];
-  const moves = wish && (await planMoves(transport, wish));
+  const moves = wish && (await planMoves(transport, wish, createWarner(context)));
   // Validate first, so that nothing starts if any part would be refused, and a dry run reports that too.
   if (moves !== undefined) await checkMoves(transport, moves);
   if (options.dryRun === true && moves !== undefined) return printPlan(moves, options, context);
@@ -169,7 +170,7 @@ const hintAfterMs = 30_000;
 function formatWaiting(moving: readonly Reassignment[]): string {
   const names = moving.slice(0, 5).map(({ topic, partition }) => `${topic}-${partition}`);
   const more = moving.length > names.length ? ' …' : '';
-  return `still moving: ${names.join(', ')}${more}; "streambus cluster status" shows whether they have a leader to copy from\n`;
+  return `still moving: ${names.join(', ')}${more}; "streambus cluster status" shows whether they have a leader to copy from, and whether a broker is demoted\n`;
 }
 
 function printPlan(moves: readonly PlannedMove[], options: ReassignOptions, context: CliContext): void {

@@ -2,6 +2,7 @@ import { type Clock, delay, reportIfProgrammingError, toError } from '@streambus
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { switchBalancing } from '../../client/balance.ts';
+import { brokerTimeoutMs } from '../../client/broker-problems.ts';
 import type { ClientConnection } from '../../client/client-connection.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../../client/connection.ts';
 import { createTransport } from '../../client/transport.ts';
@@ -121,7 +122,8 @@ async function* sampleUntil(
       if (next === undefined) return;
       report = reportOn(next, last);
       [last, failure] = [next, undefined];
-      tookMs = clock.monotonicMs() - startMs;
+      // Waiting for a silent broker puts no load on the cluster, and updates matter most then.
+      tookMs = clock.monotonicMs() - startMs - (report.problems.length > 0 ? brokerTimeoutMs : 0);
     } catch (thrown) {
       failure = toError(thrown).message;
       tookMs = 0;

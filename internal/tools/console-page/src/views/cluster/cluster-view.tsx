@@ -32,7 +32,10 @@ const statusWords: Readonly<Record<string, string>> = {
   unknown: 'never started',
 };
 
-const columns: readonly Column<BrokerDescription>[] = [
+type BrokerProblem = NonNullable<ClusterDescription['brokerProblems']>[number];
+type BrokerRow = BrokerDescription & { readonly problems: readonly BrokerProblem[] };
+
+const columns: readonly Column<BrokerRow>[] = [
   {
     title: 'Broker',
     cell: ({ id, metadata }) => (
@@ -44,7 +47,7 @@ const columns: readonly Column<BrokerDescription>[] = [
   },
   {
     title: 'Status',
-    cell: ({ status }) => <Badge tone={statusTones[status] ?? ''}>{statusWords[status] ?? status}</Badge>,
+    cell: (broker) => <Status {...broker} />,
   },
   {
     title: 'Address',
@@ -65,6 +68,31 @@ const columns: readonly Column<BrokerDescription>[] = [
         : `${metadata}, ${formatCount(metadataLag)} ${metadataLag === 1 ? 'entry' : 'entries'} behind`,
   },
 ];
+
+function rowsOf({ brokers, brokerProblems = [] }: ClusterDescription): readonly BrokerRow[] {
+  return brokers.map((broker) => ({ ...broker, problems: brokerProblems.filter((each) => each.broker === broker.id) }));
+}
+
+/** Clients do not wait for a demoted broker. */
+function toneOf({ kind }: BrokerProblem): 'warn' | 'bad' {
+  return kind === 'demoted' || kind === 'recovering' ? 'warn' : 'bad';
+}
+
+function Status({ status, problems }: Pick<BrokerRow, 'status' | 'problems'>) {
+  return (
+    <>
+      {(status !== 'active' || problems.length === 0) && (
+        <Badge tone={statusTones[status] ?? ''}>{statusWords[status] ?? status}</Badge>
+      )}
+      {problems.map((problem) => (
+        <div key={problem.kind}>
+          <Badge tone={toneOf(problem)}>{problem.kind.replace('_', ' ')}</Badge>{' '}
+          <span class="faint">{problem.peer === null ? problem.symptom : `link to ${problem.peer}`}</span>
+        </div>
+      ))}
+    </>
+  );
+}
 
 function Disk({ disk, diskForecast }: Pick<BrokerDescription, 'disk' | 'diskForecast'>) {
   if (disk === null) return <Unknown reason="unknown: the broker does not respond, or keeps its records in memory" />;
@@ -112,7 +140,8 @@ function DiskForecast({ isFull, fullInMs, largestTopics }: NonNullable<BrokerDes
 export function ClusterView() {
   const { value, error } = useResource<ClusterDescription>('/cluster', {}, refreshMs);
   const cluster = value.value;
-  // Without a controller, the most important information is which brokers to start.
+  // Without a controller, or beside a slow broker, the brokers matter more than the many partitions that they affect.
+  const areBrokersFirst = cluster?.controller === null || cluster?.brokerProblems !== undefined;
   const hasProblems = cluster !== undefined && cluster.offline + cluster.underReplicated > 0;
   return (
     <>
@@ -125,10 +154,10 @@ export function ClusterView() {
       {cluster !== undefined && (
         <>
           <Health cluster={cluster} />
-          {cluster.controller !== null && hasProblems && <Problems />}
+          {!areBrokersFirst && hasProblems && <Problems />}
           <h2>Brokers</h2>
-          <Table label="Brokers" columns={columns} rows={cluster.brokers} keyOf={({ id }) => id} />
-          {cluster.controller === null && hasProblems && <Problems />}
+          <Table label="Brokers" columns={columns} rows={rowsOf(cluster)} keyOf={({ id }) => id} />
+          {areBrokersFirst && hasProblems && <Problems />}
           {cluster.controller !== null && cluster.brokers.length > 1 && <Balancing />}
           <Facts
             facts={[
@@ -145,7 +174,7 @@ export function ClusterView() {
 
 /** The state of the cluster in a sentence. */
 function Health({
-  cluster: { offline, underReplicated, controller, waitsFor, brokers },
+  cluster: { offline, underReplicated, controller, waitsFor, brokers, brokerProblems = [] },
 }: {
   readonly cluster: ClusterDescription;
 }) {
@@ -165,7 +194,7 @@ function Health({
     ...(offline > 0 ? [`${countOf(offline, 'partition')} without a leader cannot be used`] : []),
     ...(underReplicated > 0 ? [`${countOf(underReplicated, 'partition')} with a replica that is not in sync`] : []),
   ];
-  if (problems.length === 0) {
+  if (problems.length + brokerProblems.length === 0) {
     return (
       <p>
         <Badge tone="good">healthy</Badge> Every partition has a leader, and all replicas are in sync.
@@ -174,6 +203,11 @@ function Health({
   }
   return (
     <ul class="problems">
+      {brokerProblems.map((problem) => (
+        <li key={`${problem.kind} ${problem.broker}`}>
+          <Badge tone={toneOf(problem)}>problem</Badge> {problem.summary}. <span class="faint">{problem.remedy}</span>
+        </li>
+      ))}
       {problems.map((problem) => (
         <li key={problem}>
           <Badge tone={offline > 0 || controller === null ? 'bad' : 'warn'}>problem</Badge> {problem}

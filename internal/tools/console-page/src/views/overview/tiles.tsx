@@ -47,6 +47,8 @@ function brokerFigure(brokers: readonly BrokerHealth[]): Figure {
   const down = brokers.filter((broker) => !responds(broker)).map(({ id }) => id);
   const value = `${brokers.length - down.length} of ${brokers.length}`;
   if (down.length > 0) return { value, note: `without ${nameAll('broker', down)}`, tone: 'warn' };
+  const problems = brokers.flatMap(({ id, problem }) => (problem ? `broker ${id}: ${problem.replace('_', ' ')}` : []));
+  if (problems.length > 0) return { value, note: problems.join(', '), tone: 'warn' };
   return { value, note: 'running' };
 }
 

@@ -1,0 +1,141 @@
+import { describeIsolation, explains, type ReportedProblem } from '@streambus/broker-api';
+import type { Isolation, PeerHealth, Suspect } from '@streambus/cluster';
+import {
+  type Demotion,
+  demotionsFromLevel,
+  idForOutside,
+  type MetadataState,
+  metadataLevel,
+} from '@streambus/metadata';
+import { countedPartitions } from '@streambus/runtime';
+import type { BrokerConfig } from '@streambus/settings';
+
+export interface HealthSources {
+  readonly config: Pick<BrokerConfig, 'nodeId' | 'brokerDemotionMode'>;
+  readonly store: { readonly state: Pick<MetadataState, 'brokers' | 'brokerLoads' | 'featureLevels'> };
+  /** Both are undefined for a single broker. */
+  readonly peerHealth?: Pick<PeerHealth, 'suspect' | 'delays'> | undefined;
+  readonly isolation?: Pick<Isolation, 'state'> | undefined;
+}
+
+type Cause = Pick<Demotion, 'symptom' | 'peerId'>;
+
+const noDetails = { symptom: null, peerId: -1, sinceMs: -1, partitions: [] };
+const silentAfterMs = 1000;
+const maxListedPartitions = 100;
+const maxNamedPartitions = 10;
+
+/**
+ * Finds the brokers that are demoted or slow, or this one if it is isolated. Commands, console, health checks and metrics
+ * all show this list, so it has the ids that users see.
+ */
+export function findBrokerProblems(sources: HealthSources): readonly ReportedProblem[] {
+  const { store, peerHealth, isolation } = sources;
+  // What an isolated broker knows about the others is outdated.
+  if (isolation?.state === 'isolated') return [isolated(sources)];
+  const demotions = [...store.state.brokers.values()].flatMap(({ brokerId, status, demotion }) =>
+    demotion === undefined || status === 'fenced' ? [] : demoted(idForOutside(brokerId), demotion),
+  );
+  const suspect = peerHealth?.suspect();
+  if (suspect === undefined) return demotions;
+  const problem = slow(suspect, sources);
+  return demotions.some((known) => explains(known, problem)) ? demotions : [...demotions, problem];
+}
+
+function demoted(brokerId: number, demotion: Demotion): ReportedProblem {
+  const { stage: kind, symptom, sinceMs } = demotion;
+  const fields = { ...fieldsOf(demotion), kind, brokerId, sinceMs };
+  const resume = `"streambus cluster resume ${brokerId}"`;
+  if (symptom === 'operator')
+    return { ...fields, summary: `broker ${brokerId} is demoted by an operator`, remedy: `${resume} ends that.` };
+  const { part, check } = explainSymptom(symptom, fields.peerId);
+  if (kind === 'recovering') {
+    const summary = `broker ${brokerId} is recovering from a demotion: ${part} was slow`;
+    return { ...fields, summary, remedy: `It leads partitions again if it stays well, or after ${resume}.` };
+  }
+  const summary = `broker ${brokerId} is demoted: ${part} is ${symptom === 'link' ? 'slow or cut' : 'slow'}`;
+  return { ...fields, summary, remedy: `${check} It returns automatically when it is well.` };
+}
+
+function slow(suspect: Suspect, sources: HealthSources): ReportedProblem {
+  const fields = { ...fieldsOf(suspect), kind: 'slow', brokerId: idForOutside(suspect.brokerId) };
+  const { part, check } = explainSymptom(suspect.symptom, fields.peerId);
+  return {
+    ...fields,
+    summary: `broker ${fields.brokerId} is slow, and is not demoted: ${part} causes delays of ${suspect.delayMs} ms`,
+    remedy: `${check} ${explainNoDemotion(fields.brokerId, sources)}`,
+  };
+}
+
+function fieldsOf({ symptom, peerId = -1 }: Cause): Pick<ReportedProblem, keyof typeof noDetails> {
+  return { ...noDetails, symptom, peerId: idForOutside(peerId) };
+}
+
+function explainSymptom(
+  symptom: Suspect['symptom'],
+  peerId: number,
+): { readonly part: string; readonly check: string } {
+  switch (symptom) {
+    case 'disk':
+      return { part: 'its disk', check: 'Check the device, its IOPS limit, and other programs that use it.' };
+    case 'process':
+      return { part: 'its process', check: 'Check the CPU load, the CPU limit and the swapping of its machine.' };
+    case 'network':
+      return { part: 'its network', check: 'Check its network interface for packet loss and saturation.' };
+    case 'link':
+      return { part: `its link to broker ${peerId}`, check: 'Check the route and the firewall between the two.' };
+  }
+}
+
+function explainNoDemotion(brokerId: number, { config, store: { state } }: HealthSources): string {
+  const brokers = [...state.brokers.values()];
+  const down = brokers.find((each) => each.status === 'fenced' && state.brokerLoads.get(each.brokerId)?.replicaCount);
+  const other = down ?? brokers.find(({ demotion }) => demotion !== undefined);
+  if (other !== undefined)
+    return `It cannot be demoted while broker ${idForOutside(other.brokerId)} is ${down ? 'down' : 'demoted'}.`;
+  if (metadataLevel(state) < demotionsFromLevel)
+    return 'It cannot be demoted before the upgrade is finalized: stop it instead, if the others are in sync.';
+  const command = `"streambus cluster demote ${brokerId}" lets clients continue without it.`;
+  const { brokerDemotionMode: mode } = config;
+  return mode === 'act' ? command : `The setting broker.demotion.mode is ${mode}; ${command}`;
+}
+
+function isolated({ config, peerHealth }: HealthSources): ReportedProblem {
+  const brokerId = idForOutside(config.nodeId);
+  const silent = (peerHealth?.delays() ?? []).filter(({ silentMs }) => silentMs >= silentAfterMs);
+  return describeIsolation(
+    brokerId,
+    silent.map(({ peerId }) => idForOutside(peerId)),
+  );
+}
+
+interface FailedLog {
+  readonly topic: string;
+  readonly partition: number;
+  readonly error: Error;
+}
+
+/** @param mayDescribe - whether the reader may learn the name of a topic, which is also in the errors of its logs */
+export function describeFailedLogs(
+  nodeId: number,
+  logs: readonly FailedLog[],
+  mayDescribe: (topic: string) => boolean,
+): readonly ReportedProblem[] {
+  if (logs.length === 0) return [];
+  const brokerId = idForOutside(nodeId);
+  const visible = logs.filter(({ topic }) => mayDescribe(topic));
+  const partitions = visible.slice(0, maxListedPartitions).map(({ topic, partition }) => `${topic}-${partition}`);
+  const named = partitions.slice(0, maxNamedPartitions);
+  const names = named.length === 0 ? '' : `: ${named.join(', ')}${named.length < logs.length ? ' …' : ''}`;
+  const cause = visible[0] === undefined ? '' : ` One of the errors: ${visible[0].error.message.slice(0, 500)}`;
+  return [
+    {
+      ...noDetails,
+      kind: 'failed_logs',
+      brokerId,
+      partitions,
+      summary: `broker ${brokerId} cannot read or write the logs of ${countedPartitions(logs.length)}${names}`,
+      remedy: `Check its disk. Unless the disk was only full, restart the broker after the repair.${cause}`,
+    },
+  ];
+}

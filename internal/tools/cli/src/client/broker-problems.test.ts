@@ -1,0 +1,96 @@
+import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { describeHealth } from '@streambus/broker-api';
+import { apis, createFrameCutter, encodeResponse } from '@streambus/kafka';
+import { expect, it } from 'vitest';
+import { formatBrokerProblems, readBrokerProblems, readHealth, toDialAddress } from './broker-problems.ts';
+import { createTransport } from './transport.ts';
+
+/** @param closes - how many requests for its health it responds to by closing the connection */
+async function startBroker(id: number, { isSilent = false, closes = 0, controllerId = 1 } = {}) {
+  const sockets: Socket[] = [];
+  let requests = 0;
+  const respond = (key: number, version: number, correlationId: number): readonly Uint8Array[] | undefined => {
+    if (key === apis.apiVersions.key)
+      return encodeResponse(apis.apiVersions, version, correlationId, { errorCode: 0, apiKeys: [] });
+    if (key === apis.metadata.key)
+      return encodeResponse(apis.metadata, version, correlationId, { brokers: [], topics: [] });
+    if (requests++ < closes) return undefined;
+    return encodeResponse(describeHealth, version, correlationId, {
+      errorCode: 0,
+      brokerId: id,
+      controllerId,
+      problems: [],
+    });
+  };
+  const server = createServer((socket) => {
+    sockets.push(socket.on('error', () => {}));
+    if (isSilent) return;
+    const cutter = createFrameCutter();
+    socket.on('data', (chunk: Buffer) => {
+      for (const frame of Array.from(cutter.push(chunk), (bytes) => Buffer.from(bytes))) {
+        const response = respond(frame.readInt16BE(0), frame.readInt16BE(2), frame.readInt32BE(4));
+        if (response === undefined) socket.destroy();
+        else socket.write(Buffer.concat(response));
+      }
+    });
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  return {
+    id,
+    status: 'active',
+    address: `127.0.0.1:${(server.address() as AddressInfo).port}`,
+    [Symbol.dispose]() {
+      server.close();
+      for (const socket of sockets) socket.destroy();
+    },
+  };
+}
+
+const connection = { clientId: 'test', bootstrapBrokers: [], connectTimeout: 600_000, requestTimeout: 600_000 };
+
+it('names an address that does not lead to its broker, and advises a drain only if another can take over', async () => {
+  using one = await startBroker(1);
+  const two = { ...one, id: 2 };
+  const text = formatBrokerProblems(await readBrokerProblems(connection, { brokers: [one, two], controller: 1 }));
+  expect(text).toContain(`broker 2 is unreachable from here: ${one.address} is the address of broker 1`);
+  expect(text).toContain('"streambus cluster drain 2"');
+  expect(formatBrokerProblems(await readBrokerProblems(connection, { brokers: [two], controller: 2 }))).not.toContain(
+    'drain',
+  );
+});
+
+it('gives up on a silent broker', async () => {
+  using silent = await startBroker(1, { isSilent: true });
+  expect(await readHealth(connection, silent.address, 20)).toMatchObject({
+    failure: expect.stringContaining(silent.address),
+  });
+});
+
+it('tells an earlier version from a broker that closes one connection', async () => {
+  using old = await startBroker(1, { closes: Number.POSITIVE_INFINITY });
+  using current = await startBroker(2, { closes: 1 });
+  expect(await readBrokerProblems(connection, { brokers: [old, current], controller: 1 })).toEqual({
+    brokerProblems: [],
+    unknownHealth: [1],
+  });
+});
+
+it('calls a fenced broker isolated if it runs without the controller that the others have', async () => {
+  using broker = await startBroker(3, { controllerId: -1 });
+  const brokers = [{ ...broker, status: 'fenced' }];
+  const read = async (controller: number) =>
+    (await readBrokerProblems(connection, { brokers, controller })).brokerProblems;
+  await expect.poll(() => read(1)).toMatchObject([{ broker: 3, kind: 'isolated' }]);
+  expect(await read(-1)).toEqual([]);
+});
+
+it('a command skips a silent bootstrap broker, and repeats a read on a closed connection', async () => {
+  using silent = await startBroker(1, { isSilent: true });
+  using other = await startBroker(2, { closes: 1 });
+  const transport = createTransport({ ...connection, bootstrapBrokers: [silent.address, other.address] }, 'cannot');
+  expect(await transport.call('any', describeHealth, {})).toMatchObject({ brokerId: 2 });
+});
+
+it('puts an IPv6 host in brackets', () => {
+  expect(['::1:9092', '[::1]:9092', 'a:1'].map(toDialAddress)).toEqual(['[::1]:9092', '[::1]:9092', 'a:1']);
+});

@@ -1,0 +1,41 @@
+import { brokerTimeoutMs, readHealth, toDialAddress } from './broker-problems.ts';
+import type { ClientConnection } from './client-connection.ts';
+import { describeCluster } from './cluster-description.ts';
+import type { ClusterDescription } from './described-cluster.ts';
+import { type CommandTransport, createTransport, MissingControllerError } from './transport.ts';
+
+export interface ReachedCluster {
+  /** It gives up on a silent broker after {@link brokerTimeoutMs}. */
+  readonly transport: CommandTransport;
+  readonly cluster: ClusterDescription;
+  /** Whether the cluster has a controller that no bootstrap broker knows. */
+  readonly isBootstrapIsolated: boolean;
+}
+
+/**
+ * Describes a cluster through a broker that knows the controller, if one can be found. An isolated broker would describe
+ * all others as lost, and the operator might recover a cluster that is running.
+ */
+export async function reachCluster(connection: ClientConnection, what: string): Promise<ReachedCluster> {
+  const first = await describeThrough(connection, what);
+  if (first.cluster.waitsFor === null) return first;
+  const { bootstrapBrokers } = connection;
+  const advertised = first.cluster.brokers.flatMap(({ address }) => (address === '' ? [] : toDialAddress(address)));
+  const addresses = [...new Set([...bootstrapBrokers, ...advertised])];
+  const responses = await Promise.all(addresses.map((address) => readHealth(connection, address, brokerTimeoutMs)));
+  const address = addresses[responses.findIndex((each) => each.kind === 'reported' && each.report.controllerId >= 0)];
+  if (address === undefined) return first;
+  const other = await describeThrough({ ...connection, bootstrapBrokers: [address] }, what);
+  if (other.cluster.waitsFor !== null || other.cluster.clusterId !== first.cluster.clusterId) return first;
+  return { ...other, isBootstrapIsolated: !bootstrapBrokers.includes(address) };
+}
+
+async function describeThrough(connection: ClientConnection, what: string): Promise<ReachedCluster> {
+  const transport = createTransport(connection, what, { brokerTimeoutMs });
+  const cluster = await describeCluster(transport).catch((thrown: unknown) => {
+    // The broker has lost the controller meanwhile, and now describes what it knows.
+    if (thrown instanceof MissingControllerError) return describeCluster(transport);
+    throw thrown;
+  });
+  return { transport, cluster, isBootstrapIsolated: false };
+}
