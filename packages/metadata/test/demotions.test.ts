@@ -48,3 +48,12 @@ it('a demotion ends when another broker fails or its own restarts', () => {
   expect([fence(2), { ...register, incarnation: 'next' }].map(after)).toEqual([undefined, undefined]);
   expect([fence(1), register].map(after)).toEqual([demotion, demotion]);
 });
+
+it.each([1, 2, 3])(
+  'new partitions with %i replicas use a demoted broker only if they can do without it',
+  (replicationFactor) => {
+    const placement = { kind: 'automatic', partitionCount: 6, replicationFactor } as const;
+    const { topics } = run(demoted, { ...createTopic('new', 3, []), placement });
+    expect(topics.get('new')?.partitions.some(({ replicas }) => replicas.includes(1))).toBe(replicationFactor === 3);
+  },
+);

@@ -22,7 +22,7 @@ const topic = {
 /** The types do not allow a Map, but JavaScript does. */
 const mapOf = (value: string) => new Map([[key, value]]) as unknown as Record<string, string>;
 
-async function createStore(level: number = latestMetadataLevel, logger = silentLogger) {
+async function createStore(logger = silentLogger) {
   const stateMachine = createMetadataStateMachine();
   const proposer = createLocalProposer(stateMachine);
   const store = createMetadataStore(
@@ -33,7 +33,7 @@ async function createStore(level: number = latestMetadataLevel, logger = silentL
   const endpoints = [{ listener: 'PLAINTEXT', host: 'localhost', port: 9092 }];
   await store.registerBroker({ ...broker, endpoints, supportedFeatures });
   await store.unfenceBroker(broker);
-  await store.setFeatureLevel({ name: metadataFeature, level });
+  await store.setFeatureLevel({ name: metadataFeature, level: latestMetadataLevel });
   return store;
 }
 
@@ -61,18 +61,9 @@ it.each([
   expect(await store.submit({ ...command, expected: mapOf('1000') })).toMatchObject({ status: 'applied' });
 });
 
-it('compares expected values at a level whose state machine does not', async () => {
-  const store = await createStore(14);
-  await store.createTopic({ ...topic, configs: { [key]: '-1' } });
-  const change = (value: string) => store.configureTopic({ name: 'orders', changes, expected: { [key]: value } });
-  await expect(change('5')).rejects.toMatchObject({ code: 'STALE_CONFIG' });
-  await change('-1');
-  expect(store.state.topics.get('orders')?.configs).toEqual(mapOf('1000'));
-});
-
 it('warns of a misspelled optional field, and refuses the string "false" for replace', async () => {
   const warn = vi.fn();
-  const store = await createStore(latestMetadataLevel, { ...silentLogger, warn });
+  const store = await createStore({ ...silentLogger, warn });
   const misspelled = { ...topic, config: { [key]: '-1' } };
   await store.createTopic(misspelled);
   expect(warn.mock.calls).toEqual([[{ code: 'SB_UNKNOWN_OPTION' }, expect.stringContaining('did you mean configs?')]]);

@@ -40,8 +40,9 @@ export class ControlledReplica {
     sendsFiles: true,
     beforeOperation: ({ kind, path }) => this.before(`${kind} ${path}`),
   });
-  /** The calls of the observer, without syncs and proposals. */
+  /** The calls of the observer, without appends, syncs and proposals. */
   readonly events: string[] = [];
+  readonly appendedEnds: number[] = [];
   readonly proposals: IsrProposal[] = [];
   /** The durable content of the {@link ReplicaMemory}. */
   remembered: Pick<ReplicaMemory, 'highWatermark' | 'epoch'> = { highWatermark: undefined };
@@ -122,6 +123,7 @@ export class ControlledReplica {
   #observer(): PartitionObserver {
     const { events } = this;
     return {
+      onAppend: (_, endOffset) => this.appendedEnds.push(endOffset),
       onIsrProposal: (_, proposal) => this.proposals.push(proposal),
       onHighWatermark: ({ highWatermark }) => events.push(`high watermark ${highWatermark}`),
       onAwaitingEligible: (_, brokerIds) => events.push(`awaiting ${brokerIds}`),

@@ -415,3 +415,11 @@ it.each(['close', Symbol.asyncDispose] as const)(
     expect((await replica.open()).partition.highWatermark).toBe(3);
   },
 );
+
+it('the observer learns of each append before the disk responds, on a follower and on a leader', async () => {
+  const replica = (await openReplica()).follow(0);
+  await replica.take({ records: batches(0, 0) });
+  replica.lead().hold(/^write /);
+  send(replica.partition, ['a', 'b']);
+  expect(replica.appendedEnds).toEqual([1, 3]);
+});

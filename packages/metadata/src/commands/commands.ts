@@ -128,7 +128,7 @@ export interface ConfigureTopicCommand {
   readonly changes: readonly ConfigChange[];
   /**
    * The command is refused with `STALE_CONFIG` unless these settings have these values; an empty one matches an absent
-   * setting. Below metadata level 15 only the store compares them, before it proposes the command.
+   * setting. Ignored below metadata level 15, as older versions ignore it.
    */
   readonly expected?: Readonly<Record<string, string>>;
 }

@@ -48,9 +48,12 @@ export function placedAssignment(
       `none of ${usable.length} brokers is active; one has to lead`,
     );
   }
-  const brokers = usable.map(({ brokerId, rack, machine, status }) => {
+  // With fewer than three replicas, a demoted broker would stay in the ISR and delay every write.
+  const avoidsDemoted = replicationFactor < 3 && active.some(({ demotion }) => demotion === undefined);
+  const brokers = usable.map(({ brokerId, rack, machine, status, demotion }) => {
     const { replicaCount, preferredLeaderCount } = draft.loadOf(brokerId);
-    return { brokerId, rack, machine, replicaCount, preferredLeaderCount, isLive: status === 'active' };
+    const isLive = status === 'active' && !(avoidsDemoted && demotion !== undefined);
+    return { brokerId, rack, machine, replicaCount, preferredLeaderCount, isLive };
   });
   return placePartitions({ brokers, present, partitionCount, replicationFactor });
 }

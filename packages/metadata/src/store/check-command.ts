@@ -1,9 +1,5 @@
 import { checkFields, type Logger, type Rule } from '@streambus/runtime';
 import type { CommandKind, CommandOf, MetadataCommand } from '../commands/commands.ts';
-import type { Refusal } from '../commands/results.ts';
-import { conditionsFromLevel, metadataFeature, metadataLevel } from '../features/metadata-level.ts';
-import type { MetadataState } from '../state/state.ts';
-import { applyCommand } from '../state-machine/apply-command.ts';
 
 /** The codec and the state machine check the value. */
 const unchecked: Rule = [() => true, 'any value'];
@@ -43,14 +39,4 @@ export function checkOptionalFields(command: MetadataCommand, logger: Logger | u
     const rules = optionalFields[each.kind];
     if (rules !== undefined) checkFields<object>(each.kind, each, rules, logger);
   }
-}
-
-/** The refusal that a command would get for its `expected` values, at a level whose state machine ignores them. */
-export function unenforcedCondition(state: MetadataState, command: MetadataCommand): Refusal | undefined {
-  if (metadataLevel(state) >= conditionsFromLevel) return undefined;
-  const commands = command.kind === 'batch' ? command.commands : [command];
-  if (!commands.some((each) => 'expected' in each)) return undefined;
-  const featureLevels = new Map(state.featureLevels).set(metadataFeature, conditionsFromLevel);
-  const { answer } = applyCommand({ ...state, featureLevels }, command);
-  return answer.status === 'refused' && answer.refusal.code === 'STALE_CONFIG' ? answer.refusal : undefined;
 }

@@ -19,7 +19,7 @@ import type { MetadataState, MetadataVersion } from '../state/state.ts';
 import { refusedSettings } from '../state-machine/settings-check.ts';
 import type { DeltaListener, MetadataStateMachine } from '../state-machine/state-machine.ts';
 import { CallLimit } from './call-deadline.ts';
-import { checkOptionalFields, unenforcedCondition } from './check-command.ts';
+import { checkOptionalFields } from './check-command.ts';
 import { Breaker } from './circuit-breaker.ts';
 import { CommandCall } from './command-call.ts';
 import { InflightLimit } from './inflight-limit.ts';
@@ -275,9 +275,7 @@ class Store implements MetadataStore {
   async #propose(given: MetadataCommand, options: CallOptions): Promise<CommandAnswer> {
     const command = withPlainSettings(given);
     checkOptionalFields(command, this.#dependencies.logger);
-    // A mismatch may only mean that this replica is behind.
-    if (unenforcedCondition(this.state, command) !== undefined) await this.read({ ...options, barrier: true });
-    const refusal = refusedSettings(this.state, command) ?? unenforcedCondition(this.state, command);
+    const refusal = refusedSettings(this.state, command);
     if (refusal !== undefined) return { status: 'refused', version: this.state.version, refusal };
     return this.#persist(`command ${command.kind}`, options, new CommandCall(this.#dependencies.proposer, command));
   }
