@@ -37,7 +37,8 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  * - `RAFT_NODE_CHANGE_INVALID`: the membership change is invalid, or does not fit the current membership. Rejected.
  * - `RAFT_NODE_NOT_CAUGHT_UP`: a node is not connected, or lacks more than 1,000 committed entries, so it cannot
  *   become a voter. Rejected, retriable.
- * - `RAFT_NODE_NO_MAJORITY`: a membership change would leave voters without a connected majority. Rejected, retriable.
+ * - `RAFT_NODE_NO_MAJORITY`: a membership change would leave no majority that responds and stores entries. Rejected,
+ *   retriable.
  * - `RAFT_NODE_REMOVED`: this node was removed from the cluster. Unknown for proposals in flight, rejected for later
  *   ones. Stop the node; to add it again, start it on an empty directory with `whenEmpty: 'join'`.
  * - `RAFT_NODE_TRANSFER_FAILED`: leadership was not transferred in time, but may still be. Unknown, retriable. Rejected
