@@ -3,10 +3,11 @@ import { allowLongSwarms, expectPassingSwarm, scale, zerosOf } from './support/s
 
 allowLongSwarms();
 
-/** Only lost disks need an operator, and only some swarms use transactions or groups of the new protocols. */
+/** Only lost disks need an operator, and only some swarms have transactions, new group protocols or slow brokers. */
 const ofOthers = [
   ...['brokersAdded', 'uncleanElections', 'transactionsCommitted', 'transactionsAborted'],
   ...['settledGroups', 'recordsDelivered', 'recordsPostponed'],
+  ...['demotions', 'faultsWhileDemoted', 'faultsWhileRecovering', 'secondSlowBrokers'],
 ];
 
 it('whole brokers with Kafka clients lose nothing that was acknowledged', async () => {

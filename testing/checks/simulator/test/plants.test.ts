@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { demotionBugs } from '../src/plant/demotion-bugs.ts';
 import { leaseBugs } from '../src/plant/lease-bugs.ts';
 import { plantedBugs } from '../src/plant/planted-bugs.ts';
 import { productBugs } from '../src/plant/product-bugs.ts';
@@ -8,7 +9,7 @@ import { recoveryBugs } from '../src/plant/recovery-bugs.ts';
 const root = new URL('../../../../', import.meta.url);
 const edits = [
   ...Object.entries(plantedBugs).map(([name, edit]) => ({ ...edit, name })),
-  ...Object.entries({ ...productBugs, ...leaseBugs, ...recoveryBugs }).flatMap(([name, bug]) =>
+  ...Object.entries({ ...productBugs, ...leaseBugs, ...recoveryBugs, ...demotionBugs }).flatMap(([name, bug]) =>
     bug.edits.map((edit) => ({ ...edit, name })),
   ),
 ];

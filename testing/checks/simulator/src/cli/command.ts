@@ -31,6 +31,7 @@ both with --disks: brokers whose disks lose what they have
 both with --journal: brokers that lose their power, or whose disk ignores syncs, while they use the journal
 both with --transactions: brokers whose clients use transactions
 both with --groups: brokers whose clients are members of groups that the coordinator assigns
+both with --demotions: a slow broker, and a second fault during its demotion or on its way back
 both with --delays: brokers whose clients send records that are due later`;
 
 /** @returns the exit code */
@@ -56,6 +57,7 @@ export async function run(args: readonly string[]): Promise<number> {
       journal: { type: 'boolean', default: false },
       transactions: { type: 'boolean', default: false },
       groups: { type: 'boolean', default: false },
+      demotions: { type: 'boolean', default: false },
       delays: { type: 'boolean', default: false },
     },
   });
@@ -192,6 +194,7 @@ interface About {
   readonly transactions: boolean;
   readonly groups: boolean;
   readonly delays: boolean;
+  readonly demotions: boolean;
 }
 
 interface SwarmArguments extends About {
@@ -204,10 +207,19 @@ interface SwarmArguments extends About {
 }
 
 /** What the clusters are for, and what goes wrong there. */
-function aboutOf({ subject, disks, journal, transactions, groups, delays }: About): [SubjectType | undefined, Focus] {
+function aboutOf({
+  subject,
+  disks,
+  journal,
+  transactions,
+  groups,
+  delays,
+  demotions,
+}: About): [SubjectType | undefined, Focus] {
   if (journal) return ['brokers', 'journal'];
   if (transactions) return ['brokers', 'transactions'];
   if (groups) return ['brokers', 'groups'];
+  if (demotions) return ['brokers', 'demotions'];
   if (delays) return ['brokers', 'delays'];
   return disks ? ['brokers', 'disks'] : [subjectNamed(subject), 'everything'];
 }

@@ -144,6 +144,11 @@ export class Nemesis {
     if (this.#kinds.length > 0) this.#next();
   }
 
+  injectAny(): void {
+    const kind = this.#kinds[this.#parts.random.below(this.#kinds.length)];
+    if (kind !== undefined) faults[kind](this.#context);
+  }
+
   /** Nothing is wrong from now on: ways are open, processes run, disks respond. */
   heal(): void {
     this.#healed = true;
@@ -156,8 +161,7 @@ export class Nemesis {
     const { world, random, everyMs } = this.#parts;
     world.after(random.below(everyMs * 1000) + 1, () => {
       if (this.#healed) return false;
-      const kind = this.#kinds[random.below(this.#kinds.length)];
-      if (kind !== undefined) faults[kind](this.#context);
+      this.injectAny();
       this.#next();
       return true;
     });

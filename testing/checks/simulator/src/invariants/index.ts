@@ -8,6 +8,7 @@ import { committedEntriesStay } from './committed-entries-stay.ts';
 import { committedOffsets } from './committed-offsets.ts';
 import { correctResults } from './correct-results.ts';
 import { delayedRecords } from './delayed-records.ts';
+import { oneDemotedMachine } from './demotions.ts';
 import { durableBeforePromised } from './durable-before-promised.ts';
 import { electionSafety } from './election-safety.ts';
 import { fencedProducers } from './fenced-producers.ts';
@@ -80,4 +81,5 @@ export const invariants: readonly CreateInvariant[] = [
   oneOwner,
   workQueue,
   delayedRecords,
+  oneDemotedMachine,
 ];

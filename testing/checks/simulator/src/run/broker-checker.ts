@@ -1,4 +1,4 @@
-import type { MetadataDelta } from '@streambus/metadata';
+import type { Demotion, MetadataDelta, MetadataState } from '@streambus/metadata';
 import type { NodeWatch } from '../cluster/node-watch.ts';
 import type { WholeReplicas } from '../cluster/whole-replicas.ts';
 import type { BrokerQueue, Invariant, ReplicaContents, StableOffset } from '../invariants/invariant.ts';
@@ -23,6 +23,8 @@ export class BrokerChecker implements KafkaObserver {
   readonly figures: BrokerFigures = emptyBrokerFigures();
   /** When nothing went wrong any more. */
   healedAtMs = Number.POSITIVE_INFINITY;
+  /** Of the demoted broker in the newest metadata, if there is one. */
+  demotionStage: Demotion['stage'] | undefined;
   readonly #invariants: readonly Invariant[];
   readonly #replicas: WholeReplicas;
   #usesTransactions = false;
@@ -162,9 +164,12 @@ export class BrokerChecker implements KafkaObserver {
   }
 
   /** Counts what the metadata decides, once however many hear of it. */
-  count({ version, partitions }: MetadataDelta): void {
+  count({ version, partitions }: MetadataDelta, { brokers }: MetadataState): void {
     if (version <= this.#version) return;
     this.#version = version;
+    const stage = [...brokers.values()].find(({ demotion }) => demotion !== undefined)?.demotion?.stage;
+    if (stage === 'demoted' && this.demotionStage !== stage) this.figures.demotions++;
+    this.demotionStage = stage;
     for (const { before, after } of partitions) {
       if (before === undefined || after === undefined) continue;
       if (after.leader !== undefined && after.leader !== before.leader) this.figures.partitionLeaders++;

@@ -46,10 +46,9 @@ const deliveredWithinUs = 8_000_000;
 export async function awaitBrokerConvergence(parts: BrokerConvergenceParts): Promise<number> {
   const { world, configuration, trace } = parts;
   const beganUs = world.nowUs;
-  const limitMs = convergenceLimitMs(configuration);
-  const endUs = beganUs + limitMs * 1000;
-  const converged =
-    (await runUntilConverged(parts, beganUs + electionsTakeUs(configuration))) || (await helpOffline(parts, endUs));
+  const isQuick = await runUntilConverged(parts, beganUs + electionsTakeUs(configuration));
+  const limitMs = convergenceLimitMs(configuration) + wayBackMs(parts.checker);
+  const converged = isQuick || (await helpOffline(parts, beganUs + limitMs * 1000));
   if (!converged) throw new Violation(name, `${limitMs} ms after it was healed ${whyNotConverged(parts)}`);
   const tookMs = (world.nowUs - beganUs) / 1000;
   trace.line('run', `has converged after ${tookMs} ms`);
@@ -103,6 +102,11 @@ function convergenceLimitMs({ brokers }: Configuration): number {
   return 10_000 + 3 * brokerSessionTimeoutMs + 2 * replicaLagTimeMaxMs + 5 * brokers.clients.requestTimeoutMs;
 }
 
+/** A demoted broker waits before each of its two steps back: for five seconds, doubled with each relapse. */
+function wayBackMs({ brokers: { demotionStage, figures } }: Checker): number {
+  return demotionStage === undefined ? 0 : 2 * 5000 * 2 ** (figures.demotions - 1);
+}
+
 function whyNotConverged({ cluster, workload }: BrokerConvergenceParts): string | undefined {
   const { lives, members } = cluster;
   if (lives.length < members.length) return `of ${members.length} brokers only ${lives.length} are ready`;
@@ -120,8 +124,10 @@ function whyNotConverged({ cluster, workload }: BrokerConvergenceParts): string 
 }
 
 function whyNotHealthy({ brokers, topics }: MetadataState): string | undefined {
-  for (const { brokerId, status } of brokers.values())
+  for (const { brokerId, status, demotion } of brokers.values()) {
     if (status !== 'active') return `broker ${brokerId} is ${status}`;
+    if (demotion !== undefined) return `broker ${brokerId} is ${demotion.stage}`;
+  }
   for (const { name: topic, partitions } of topics.values()) {
     for (const [index, { leader, replicas, isr, addingReplicas, removingReplicas }] of partitions.entries()) {
       if (leader === undefined) return `there is no leader of ${topic}-${index}`;

@@ -33,6 +33,12 @@ export interface BrokerFigures {
   uncleanElections: number;
   transactionsCommitted: number;
   transactionsAborted: number;
+  /** Including relapses on the way back. */
+  demotions: number;
+  /** Second faults that were aimed at a demotion, by the stage that they have hit. */
+  faultsWhileDemoted: number;
+  faultsWhileRecovering: number;
+  secondSlowBrokers: number;
 }
 
 export function emptyBrokerFigures(): BrokerFigures {
@@ -58,5 +64,9 @@ export function emptyBrokerFigures(): BrokerFigures {
     uncleanElections: 0,
     transactionsCommitted: 0,
     transactionsAborted: 0,
+    demotions: 0,
+    faultsWhileDemoted: 0,
+    faultsWhileRecovering: 0,
+    secondSlowBrokers: 0,
   };
 }

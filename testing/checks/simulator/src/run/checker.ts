@@ -11,7 +11,7 @@ import type { ClusterObserver } from '../cluster/observer.ts';
 import type { ReplicaReport } from '../cluster/peer-messages.ts';
 import type { WholeReplicas } from '../cluster/whole-replicas.ts';
 import { invariants } from '../invariants/index.ts';
-import { type Invariant, type NodeGauges, Violation } from '../invariants/invariant.ts';
+import { type CreateInvariant, type Invariant, type NodeGauges, Violation } from '../invariants/invariant.ts';
 import type { AppliedCommand } from '../machines/machine.ts';
 import { emptyFigures, type Figures } from '../setup/figures.ts';
 import type { Trace } from '../setup/trace.ts';
@@ -32,10 +32,11 @@ export class Checker implements ClusterObserver, ClientObserver {
   #supervise: (id: number) => void = () => {};
   #refuse: (id: number) => void = () => {};
 
-  constructor(world: World, trace: Trace, replicas: WholeReplicas) {
+  /** @param further - invariants that hold only in this run */
+  constructor(world: World, trace: Trace, replicas: WholeReplicas, further: readonly CreateInvariant[] = []) {
     this.#world = world;
     this.#trace = trace;
-    this.#invariants = invariants.map((create) => {
+    this.#invariants = [...invariants, ...further].map((create) => {
       const invariant = create((message) => this.violated(invariant.name, message));
       return invariant;
     });
@@ -111,7 +112,7 @@ export class Checker implements ClusterObserver, ClientObserver {
   }
 
   onDelta(node: NodeWatch, delta: MetadataDelta, state: MetadataState): void {
-    this.brokers.count(delta);
+    this.brokers.count(delta, state);
     if (this.replicas.areReal) this.replicas.follow(delta);
     for (const invariant of this.#invariants) invariant.onDelta?.(node, delta, state);
   }

@@ -2,8 +2,10 @@ import { createSeededRandom, overwriteReturnedMemory } from '@streambus/runtime/
 import { Cluster } from '../cluster/cluster.ts';
 import { WholeReplicas } from '../cluster/whole-replicas.ts';
 import { Nemesis } from '../faults/nemesis.ts';
+import { demotionsKeepCopies } from '../invariants/demotions.ts';
 import { Violation } from '../invariants/invariant.ts';
 import type { Configuration } from '../setup/configuration.ts';
+import { neverLaggingMs } from '../setup/demotion-run-traits.ts';
 import { configurationOf } from '../setup/draw-configuration.ts';
 import type { FaultKind } from '../setup/fault-kinds.ts';
 import type { Figures } from '../setup/figures.ts';
@@ -13,6 +15,7 @@ import type { BrokerFigures } from './broker-figures.ts';
 import { Checker } from './checker.ts';
 import { provokeLateVote } from './late-vote.ts';
 import { createLoad } from './load.ts';
+import { strikeDemotion } from './strike-demotion.ts';
 
 /** What became of a run. */
 export interface RunReport {
@@ -55,7 +58,8 @@ export async function runSeed(
   const trace = print === undefined ? noTrace : createTrace(world, messages, print);
   trace.line('run', () => JSON.stringify(configuration, (_key, value) => (value instanceof Set ? [...value] : value)));
   const random = createSeededRandom(seed);
-  const checker = new Checker(world, trace, new WholeReplicas(() => cluster));
+  const further = configuration.brokers.config.replicaLagTimeMaxMs === neverLaggingMs ? [demotionsKeepCopies] : [];
+  const checker = new Checker(world, trace, new WholeReplicas(() => cluster), further);
   const cluster = new Cluster({
     configuration,
     world,
@@ -91,8 +95,13 @@ export async function runSeed(
     load.start();
     if (configuration.focus !== 'everything') await world.runUntil(() => hasRecords(checker), maxIdleUs);
     if (configuration.warmUpMs !== undefined) await world.run(configuration.warmUpMs * 1000);
+    const lasting =
+      configuration.focus === 'demotions'
+        ? await strikeDemotion({ world, cluster, random: random.fork(), trace, nemesis, brokers: checker.brokers })
+        : [];
     nemesis.start();
     await world.run(configuration.breakMs * 1000);
+    for (const fault of lasting) fault.heal();
     nemesis.heal();
     load.kafka?.calm();
     checker.brokers.healedAtMs = world.nowUs / 1000;

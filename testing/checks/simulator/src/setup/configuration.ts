@@ -84,5 +84,6 @@ export interface Configuration {
  * - `transactions`: clients that use transactions, and all faults of `everything`. Small clusters too.
  * - `groups`: the same with groups whose partitions the coordinator assigns.
  * - `delays`: the same with records that are due later.
+ * - `demotions`: a slow broker, and a second fault during its demotion or on its way back.
  */
-export type Focus = 'everything' | 'disks' | 'journal' | 'transactions' | 'groups' | 'delays';
+export type Focus = 'everything' | 'disks' | 'journal' | 'transactions' | 'groups' | 'delays' | 'demotions';

@@ -4,6 +4,7 @@ import type { SubjectType } from '../subjects/subject.ts';
 import { drawBrokerFaults, drawBrokers } from './broker-traits.ts';
 import type { ClientTraits, Configuration, Focus } from './configuration.ts';
 import { drawDelayRun } from './delay-run-traits.ts';
+import { drawDemotionRun } from './demotion-run-traits.ts';
 import { drawDiskLosses } from './disk-loss-traits.ts';
 import { type FaultKind, nodeFaultKinds } from './fault-kinds.ts';
 import { drawGroupRun } from './group-run-traits.ts';
@@ -35,6 +36,7 @@ export function configurationOf(seed: number, subject?: SubjectType, focus: Focu
   if (focus === 'journal') return { ...drawn, subject, focus, spares: 0, ...drawJournalRun(random) };
   if (focus === 'transactions') return { ...drawn, subject, focus, spares: 0, ...drawTransactionRun(random) };
   if (focus === 'delays') return { ...drawn, subject, focus, spares: 0, ...drawDelayRun(random) };
+  if (focus === 'demotions') return { ...drawn, subject, focus, spares: 0, ...drawDemotionRun(random) };
   if (focus === 'groups') return { ...drawn, subject, focus, spares: 0, ...drawGroupRun(random) };
   const size = pick(random, [3, 3, 3, 4, 5]);
   const faults = drawBrokerFaults(random);

@@ -58,6 +58,7 @@ function describeBrokers(figures: BrokerFigures): readonly string[] {
     `brokers ready ${readyBrokers}, changes of a partition's leader ${partitionLeaders}, left the in-sync replicas ${isrShrinks}, entered ${isrGrowths}; replicas compacted ${compactedReplicas}`,
     `offsets reported by followers: ${figures.fetchReports} in fetches, ${figures.streamReports} in streams`,
     `brokers given a new data directory ${brokersAdded}, partitions given a leader that may lack records ${uncleanElections}`,
+    `demotions ${figures.demotions}; second faults while demoted ${figures.faultsWhileDemoted}, on the way back ${figures.faultsWhileRecovering}; second slow brokers ${figures.secondSlowBrokers}`,
     ...(transactionsCommitted + transactionsAborted > 0
       ? [`transactions committed ${transactionsCommitted}, aborted ${transactionsAborted}`]
       : []),

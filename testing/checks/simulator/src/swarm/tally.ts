@@ -1,6 +1,7 @@
 import { type BrokerFigures, emptyBrokerFigures } from '../run/broker-figures.ts';
 import type { RunReport } from '../run/run-seed.ts';
 import type { Focus } from '../setup/configuration.ts';
+import { secondFaultKinds } from '../setup/demotion-run-traits.ts';
 import { brokerFaultKinds, diskLossKinds, type FaultKind, faultKinds, nodeFaultKinds } from '../setup/fault-kinds.ts';
 import { emptyFigures, type Figures } from '../setup/figures.ts';
 import type { SubjectType } from '../subjects/subject.ts';
@@ -34,6 +35,7 @@ export class Tally {
     transactions: 0,
     groups: 0,
     delays: 0,
+    demotions: 0,
   };
   readonly figures: Figures = emptyFigures();
   readonly brokerFigures: BrokerFigures = emptyBrokerFigures();
@@ -74,6 +76,7 @@ export class Tally {
     const possible = new Set([
       ...(registers + metadata > 0 ? nodeFaultKinds : []),
       ...(this.focuses.everything + this.focuses.transactions + this.focuses.groups > 0 ? brokerFaultKinds : []),
+      ...(this.focuses.demotions > 0 ? secondFaultKinds : []),
       ...(this.focuses.disks > 0 ? diskLossKinds : []),
     ]);
     return [...possible].filter((kind) => this.faults[kind] === 0);

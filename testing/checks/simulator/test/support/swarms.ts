@@ -7,6 +7,7 @@ import {
   runProductSwarm,
 } from '../../src/product/product-swarm.ts';
 import type { Focus } from '../../src/setup/configuration.ts';
+import type { SickChoice } from '../../src/setup/sick-kinds.ts';
 import { describeFailure, describeTally } from '../../src/swarm/describe-tally.ts';
 import { type RunKind, runSwarm } from '../../src/swarm/swarm.ts';
 import type { Tally } from '../../src/swarm/tally.ts';
@@ -67,6 +68,25 @@ export async function expectPassingProduct(
   expect(tally.failed.map(describeProductFailure)).toEqual([]);
   expect(tally.runs).toBeGreaterThanOrEqual(seeds);
   expect(missing(tally), `never happened with TEST_SEED=${testSeed}`).toEqual([]);
+  return tally;
+}
+
+/** Runs all of the seeds, so that the failure lists every violated bound. */
+export async function expectPassingIncidents(
+  subject: 'sick' | 'healthy',
+  seeds: number,
+  choice?: SickChoice,
+): Promise<ProductTally> {
+  const tally = await runProductSwarm({
+    ...optionsOf(seeds, () => []),
+    subject,
+    seeds,
+    choice,
+    stopAtFirst: false,
+    onReport: ({ seed, summary }) => console.log(`seed ${seed}: ${summary.join('; ')}`),
+  });
+  expect(tally.failed.map(describeProductFailure)).toEqual([]);
+  expect(tally.runs).toBe(seeds);
   return tally;
 }
 

@@ -1,6 +1,6 @@
 import { type Cluster, type ConnectOptions, connect, type LiveTable, type QueueWithResults } from '@streambus/client';
 import { Kafka, logLevel } from '@streambus/kafkajs';
-import { rethrowProgrammingError } from '@streambus/runtime';
+import { rethrowProgrammingError, silentLogger } from '@streambus/runtime';
 import { streambus } from '../../product/clients/command.ts';
 import type { Program } from '../../product/clients/program.ts';
 import type { Sample } from '../delays.ts';
@@ -67,7 +67,7 @@ export class Applications {
   }
 
   connect({ stage, process }: Program, options: ConnectOptions = {}): Cluster {
-    const logger = stage.trace.loggerOf(process.name);
+    const logger = stage.trace.loggerOf(process.name) ?? silentLogger;
     return connect(this.#incident.site.bootstrap, { clientId: process.name, logger, ...options });
   }
 

@@ -1,0 +1,48 @@
+import type { ProductBug } from './product-bugs.ts';
+
+/** A bug that demotes too much, with the invariant that it violates. */
+interface DemotionBug extends Pick<ProductBug, 'what' | 'edits'> {
+  readonly violates: string;
+  /** `--demotions` or `--subject healthy`. */
+  readonly foundBy: 'demotions' | 'healthy';
+}
+
+export const demotionBugs: Readonly<Record<string, DemotionBug>> = {
+  'two-machines-demoted': {
+    what: 'a second slow broker is demoted beside the first',
+    violates: 'One Demoted Machine',
+    foundBy: 'demotions',
+    edits: [
+      {
+        file: 'internal/kernel/cluster/src/health/decide-demotion.ts',
+        right: "{ brokers, demotion: null, reason: 'another broker is slow' }",
+        wrong: 'demoteSuspect(situation)',
+      },
+      { file: 'packages/metadata/src/brokers/demotions.ts', right: 'requireOthersWell(draft, broker);', wrong: '' },
+    ],
+  },
+  'demotion-leaves-one-copy': {
+    what: 'a demoted broker leaves an ISR of two',
+    violates: 'Demotions Keep Copies',
+    foundBy: 'demotions',
+    edits: [
+      {
+        file: 'packages/replication/src/leader/leader-state.ts',
+        right: 'Math.max(2, this.registration.minInsyncReplicas)',
+        wrong: 'this.registration.minInsyncReplicas',
+      },
+    ],
+  },
+  'demotion-by-threshold': {
+    what: 'a broker is slow above a fixed delay, however slow the others are',
+    violates: 'No Healthy Broker Is Demoted',
+    foundBy: 'healthy',
+    edits: [
+      {
+        file: 'internal/kernel/cluster/src/health/diagnosis.ts',
+        right: 'const factor = 3;',
+        wrong: 'const factor = 0;',
+      },
+    ],
+  },
+};

@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import { demotionBugs } from '../src/plant/demotion-bugs.ts';
+import { neverHappened, runProductSwarm } from '../src/product/product-swarm.ts';
+import { healthyKinds, lastingFaultKinds } from '../src/setup/sick-kinds.ts';
+import { runSwarm } from '../src/swarm/swarm.ts';
+import {
+  allowLongSwarms,
+  expectPassingIncidents,
+  expectPassingSwarm,
+  kindsOf,
+  scale,
+  zerosOf,
+} from './support/swarms.ts';
+import { testSeed } from './support/test-seed.ts';
+
+allowLongSwarms();
+
+it('every kind of call meets its bounds, with each fault of the controller and of another broker', async () => {
+  expect(neverHappened(await expectPassingIncidents('sick', 2 * lastingFaultKinds.length * scale))).toEqual([]);
+});
+
+it('no broker of a healthy cluster is demoted', async () => {
+  expect(neverHappened(await expectPassingIncidents('healthy', 4 * healthyKinds.length * scale))).toEqual([]);
+});
+
+it('a second fault during a demotion, or on the way back, violates no invariant', async () => {
+  await expectPassingSwarm(
+    ['demotions'],
+    20 * scale,
+    ({ brokerFigures: { faultsWhileDemoted, faultsWhileRecovering, secondSlowBrokers } }) =>
+      zerosOf({ faultsWhileDemoted, faultsWhileRecovering, secondSlowBrokers }),
+  );
+});
+
+it.each(Object.entries(demotionBugs).map(([name, bug]) => ({ name, ...bug })))(
+  'the simulation finds $name: $what',
+  async ({ name, violates, foundBy }) => {
+    const options = { from: testSeed, seeds: 200, maxMs: Infinity, workers: 1, stopAtFirst: true, planted: name };
+    const failed =
+      foundBy === 'healthy'
+        ? (await runProductSwarm({ ...options, subject: foundBy })).failed.map(({ seed, violation }) => ({
+            seed,
+            ...violation,
+          }))
+        : (await runSwarm({ ...options, kinds: kindsOf([foundBy]) })).failed;
+    console.log(`${name}: seed ${failed[0]?.seed}: ${failed[0]?.message}`);
+    expect(
+      failed.map(({ invariant }) => invariant),
+      `TEST_SEED=${testSeed}`,
+    ).toEqual([violates]);
+  },
+);

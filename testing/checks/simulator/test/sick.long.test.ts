@@ -1,0 +1,9 @@
+import { it } from 'vitest';
+import { allowLongSwarms, expectPassingIncidents } from './support/swarms.ts';
+
+/* One seed for each mechanism, for every change. `sick-swarm.long.test.ts` has all faults and victims. */
+allowLongSwarms();
+
+it('every kind of call meets its bounds while a broker is slow, silent or cut off from its peers', async () => {
+  await expectPassingIncidents('sick', 3, { faults: ['disk-bursts', 'silent', 'cut-peers'], brokers: 3 });
+});
