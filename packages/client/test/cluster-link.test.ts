@@ -3,7 +3,6 @@ import { type SocketAddress, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryNetwork, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ClusterLink } from '../src/cluster/cluster-link.ts';
-import { watchBroker } from '../src/cluster/watch-broker.ts';
 import { readOptions } from '../src/support/options/check-options.ts';
 import { FakeCluster } from './support/fake-cluster.ts';
 
@@ -139,8 +138,7 @@ it('leaves a hanging leader that the metadata omits before the first check of a 
   await clock.until(link.follow(['orders'], false));
   await clock.until(Promise.all([0, 1].map((broker) => link.call({ broker }, apis.metadata, { topics: [] }))));
   fakes[0]?.hang();
-  const endWatch = watchBroker(link, { broker: 0, connectionId: 'requests', led: [{ topic: 'orders', partition: 0 }] });
-  const response = link.call({ broker: 0 }, apis.metadata, { topics: [] }).finally(endWatch);
+  const response = link.call({ broker: 0 }, apis.metadata, { topics: [] });
   const beganMs = clock.monotonicMs();
   // Resolves after the call has its connection, so the request is sent while the metadata still lists the broker.
   await clock.until(link.connect({ broker: 0 }));
@@ -148,6 +146,6 @@ it('leaves a hanging leader that the metadata omits before the first check of a 
   Object.assign(partition, { leaderId: 1, leaderEpoch: 1 });
   link.view.apply(await clock.until(link.call({ broker: 1 }, apis.metadata, { topics: [{ name: 'orders' }] })));
   await expect(clock.until(response)).rejects.toMatchObject({ code: 'CLIENT_UNREACHABLE', retriable: true });
-  // Simulated time: the first check comes after a second, the request timeout after 30.
+  // Simulated time: the first check comes within a second, the request timeout after 30.
   expect(clock.monotonicMs() - beganMs).toBeLessThan(2000);
 });

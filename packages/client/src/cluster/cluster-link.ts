@@ -1,22 +1,24 @@
-import { type Api, apis, errorCodes, type MetadataResponse, type ResponseOf } from '@streambus/kafka';
-import { defer, delay, fallbackTo, formatAddress, type SocketAddress } from '@streambus/runtime';
+import { type Api, apis, errorCodes, type ResponseOf } from '@streambus/kafka';
+import { formatAddress, type SocketAddress } from '@streambus/runtime';
 import type { BrokerConnection, CallLimits, RequestFor } from '../connection/broker-connection.ts';
 import type { ClientPorts } from '../connection/ports.ts';
+import type { IsMoved } from '../connection/watched-connection.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { protocolError } from '../support/errors/protocol-error.ts';
 import { withinDeadline } from '../support/options/callbacks.ts';
 import type { ClientSettings } from '../support/options/connect-options.ts';
 import { Telemetry } from '../support/telemetry/telemetry.ts';
-import { connectToAny } from './any-broker.ts';
+import { AnyBroker } from './any-broker.ts';
+import { BrokerWatch } from './broker-watch.ts';
 import { ClusterView, type TopicView } from './cluster-view.ts';
 import { type ConnectionId, Connections, closedError } from './connections.ts';
-import { Coordinators, type CoordinatorType, lookUpCoordinator } from './coordinators.ts';
+import { Coordinators, type CoordinatorType } from './coordinators.ts';
+import { Failovers } from './failovers.ts';
 import { MetadataAge } from './metadata-age.ts';
 import { MetadataLoader } from './metadata-loader.ts';
 import { ProvisionalTopics } from './provisional-topics.ts';
 import { defaultNewTopicMs, type RetryOptions, retryUntilDeadline } from './retry-deadline.ts';
 import { withoutStaleIds } from './stale-topic-ids.ts';
-import { watchSilence } from './watch-silence.ts';
 
 /** The broker that a request is for. */
 export type Target =
@@ -28,6 +30,8 @@ export type Target =
 export interface CallOptions extends CallLimits {
   /** Default `requests`. */
   readonly connectionId?: ConnectionId;
+  /** For a request to a leader: lets it leave a silent broker that the cluster still lists. */
+  readonly isMoved?: IsMoved;
 }
 
 export interface TopicOptions extends RetryOptions {
@@ -46,11 +50,17 @@ export interface TopicCreator {
   forget(topic: string): void;
 }
 
-/** A request goes to another broker when the first has not responded for this long. */
-const hangingMs = 500;
-/** A broker may delay a response for up to a second during an election. */
-const noResponseMs = 1500;
-const maxBrokersToQuery = 5;
+/** Reads that may go to several brokers at once. */
+const hedgedApis: ReadonlySet<number> = new Set(
+  [
+    apis.metadata,
+    apis.findCoordinator,
+    apis.describeConfigs,
+    apis.describeAcls,
+    apis.describeClientQuotas,
+    apis.describeUserScramCredentials,
+  ].map(({ key }) => key),
+);
 
 /** The client's internal interface to the cluster: metadata, connections and request routing. */
 export class ClusterLink {
@@ -60,13 +70,15 @@ export class ClusterLink {
   readonly telemetry: Telemetry;
   readonly metadataAge: MetadataAge;
   readonly provisionalTopics: ProvisionalTopics = new ProvisionalTopics();
+  readonly watch: BrokerWatch;
+  readonly failovers: Failovers = new Failovers();
   topicCreator: TopicCreator | undefined;
   /** Whether `timeoutMs` also ends a running attempt. In kafkajs, only the request timeout does. */
   endsAttempts = true;
   readonly #closed = new AbortController();
-  #bootstrap: readonly SocketAddress[];
+  readonly #anyBroker: AnyBroker;
   readonly #connections: Connections;
-  readonly #coordinators = new Coordinators();
+  readonly #coordinators = new Coordinators((request) => this.callAnyBroker(apis.findCoordinator, request));
   readonly #metadata: MetadataLoader;
   #hasContact = false;
 
@@ -74,12 +86,22 @@ export class ClusterLink {
     this.settings = settings;
     this.ports = ports;
     this.telemetry = new Telemetry(settings, ports.clock);
-    this.#bootstrap = bootstrap;
-    this.#connections = new Connections(settings, ports);
+    const { view } = this;
+    this.watch = new BrokerWatch({
+      clock: ports.clock,
+      view,
+      connections: () => this.#connections.watched,
+      hasOther: (address) => this.#anyBroker.hasOther(address),
+      refresh: () => this.refresh(),
+      refreshedAtMs: () => this.metadataAge.currentAtMs,
+      ping: (address) => this.#anyBroker.ping(address),
+    });
+    this.#connections = new Connections(settings, ports, this.watch);
+    this.#anyBroker = new AnyBroker(bootstrap, { ports, view, connections: this.#connections, watch: this.watch });
     this.#metadata = new MetadataLoader(
       async (request) => {
         const response = await this.callAnyBroker(apis.metadata, request);
-        return withoutStaleIds(this.view, response, (names) => this.#queryBrokers(names));
+        return withoutStaleIds(this.view, response, (names) => this.#anyBroker.querySeveral(names));
       },
       (response) => {
         this.view.apply(response);
@@ -88,7 +110,16 @@ export class ClusterLink {
       },
       (topic) => settings.autoCreateTopics && !this.topicCreator?.has(topic),
     );
-    this.metadataAge = new MetadataAge(settings, ports, () => this.#metadata.refresh());
+    this.metadataAge = new MetadataAge(settings, ports, () => this.#loadMetadata());
+  }
+
+  async #loadMetadata(): Promise<void> {
+    const { view } = this;
+    const askedAtMs = this.ports.clock.monotonicMs();
+    await this.#metadata.refresh();
+    this.#coordinators.forgetAt((address) => view.hasDeparted(formatAddress(address)));
+    this.watch.leaveDeparted(askedAtMs);
+    this.failovers.note(view.departures + view.leaderChanges);
   }
 
   get isClosed(): boolean {
@@ -106,51 +137,58 @@ export class ClusterLink {
     request: RequestFor<A>,
     { connectionId = 'requests', ...limits }: CallOptions = {},
   ): Promise<ResponseOf<A>> {
-    const connection = await this.connect(target, connectionId);
-    const coordinated = typeof target === 'object' && 'coordinator' in target ? target : undefined;
-    const endWatch = coordinated && this.#watchCoordinator(coordinated.coordinator, coordinated.key, connection);
+    if (target === 'any' && hedgedApis.has(api.key)) return this.callAnyBroker(api, request, limits);
+    const isMoved = limits.isMoved ?? this.#isMovedFor(target);
+    const connection = await this.connect(target, connectionId, isMoved);
     try {
-      const response = await connection.call(api, request, limits);
+      const response = await connection.call(api, request, { ...limits, isMoved });
       this.#hasContact = true;
       return response;
     } catch (thrown) {
-      if (coordinated !== undefined) this.forgetCoordinator(coordinated.coordinator, coordinated.key);
+      if (typeof target === 'object' && 'coordinator' in target) this.forgetCoordinator(target.coordinator, target.key);
       throw thrown;
-    } finally {
-      endWatch?.();
     }
   }
 
-  /** Closes the connection to a silent coordinator once another broker names its successor. */
-  #watchCoordinator(type: CoordinatorType, key: string, connection: BrokerConnection): () => void {
-    const isOther = (address: SocketAddress): boolean => formatAddress(address) !== connection.address;
-    const isReplaced = async (): Promise<boolean> => {
-      const { brokers } = this.view;
-      // A JoinGroup request waits for long, and a single broker has no successor.
-      if (brokers.size === 1 && ![...brokers.values()].some(isOther)) return false;
-      return isOther(
-        await lookUpCoordinator(type, key, (request) => this.callAnyBroker(apis.findCoordinator, request)),
-      );
+  #isMovedFor(target: Target): IsMoved | undefined {
+    const { view } = this;
+    if (target === 'any') {
+      // A bootstrap address may be another name of the broker that has left.
+      const { departures } = view;
+      return (address) => view.idOf(address) === undefined && view.departures > departures;
+    }
+    if (typeof target !== 'object' || !('coordinator' in target)) return undefined;
+    return async (address) => {
+      const current = formatAddress(await this.#coordinators.lookUp(target.coordinator, target.key));
+      return current !== address && !view.hasDeparted(current);
     };
-    return watchSilence(this.ports.clock, isReplaced, () => connection.close());
   }
 
   /** Connects to a broker, for example to learn which API versions it supports. @throws ClientError */
-  async connect(target: Target, connectionId: ConnectionId = 'requests'): Promise<BrokerConnection> {
+  async connect(
+    target: Target,
+    connectionId: ConnectionId = 'requests',
+    isMoved: IsMoved | undefined = this.#isMovedFor(target),
+  ): Promise<BrokerConnection> {
     if (this.isClosed) throw closedError();
-    if (target === 'any') return this.#connectToAny();
-    if (target === 'controller') {
-      if (this.view.controller === undefined) await this.refresh();
-      const { controller } = this.view;
-      return controller === undefined ? this.#connectToAny() : this.connect({ broker: controller }, connectionId);
+    if (target === 'any') {
+      // Only a client that has seen the list of brokers can notice that one has left it.
+      if (this.view.brokers.size === 0 && this.#hasContact) await this.refresh();
+      return this.#anyBroker.connect();
     }
-    if ('broker' in target) return this.#connections.get(await this.#addressOf(target.broker), connectionId);
+    if (target === 'controller') {
+      // A StreamBus broker names itself, so a refresh leads away from a slow one.
+      const known = this.view.brokers.get(this.view.controller ?? -1);
+      if (known === undefined || this.#anyBroker.isAvoided(formatAddress(known))) await this.refresh();
+      const { controller } = this.view;
+      return controller === undefined ? this.#anyBroker.connect() : this.connect({ broker: controller }, connectionId);
+    }
+    if ('broker' in target)
+      return this.#connections.get(await this.#addressOf(target.broker), connectionId, { isMoved });
     const { coordinator, key } = target;
-    const address = await this.#coordinators.find(coordinator, key, (request) =>
-      this.callAnyBroker(apis.findCoordinator, request),
-    );
+    const address = await this.#coordinators.find(coordinator, key);
     try {
-      return await this.#connections.get(address, connectionId);
+      return await this.#connections.get(address, connectionId, { isMoved });
     } catch (thrown) {
       this.forgetCoordinator(coordinator, key);
       throw thrown;
@@ -158,13 +196,8 @@ export class ClusterLink {
   }
 
   /** Opens a connection that is not shared, and that the caller closes. @throws ClientError */
-  openConnection(address: SocketAddress, signal: AbortSignal): Promise<BrokerConnection> {
-    return this.#connections.open(address, signal);
-  }
-
-  /** Closes a connection to a broker, which fails its in-flight requests. Callers retry the retriable ones. */
-  disconnect(address: SocketAddress, connectionId: ConnectionId): void {
-    this.#connections.opened(address, connectionId)?.close();
+  openConnection(address: SocketAddress, signal: AbortSignal, isMoved: IsMoved): Promise<BrokerConnection> {
+    return this.#connections.open(address, signal, isMoved);
   }
 
   /** Reserves dedicated connections for a user of long-polling requests. Close them with {@link releaseConnection}. */
@@ -210,7 +243,7 @@ export class ClusterLink {
     const retryMs = (): number => (this.#hasContact ? timeoutMs : firstMs);
     // A shorter internal timeout must not end an attempt, or none would succeed on a slow link.
     const limitMs = this.endsAttempts ? Math.max(timeoutMs, overallMs) : Number.POSITIVE_INFINITY;
-    return retryUntilDeadline(what, this.ports, retryMs, limitMs, options, attempt);
+    return retryUntilDeadline(what, this, retryMs, limitMs, options, attempt);
   }
 
   /**
@@ -277,7 +310,7 @@ export class ClusterLink {
 
   /** Replaces the addresses that are tried when no known broker responds. */
   replaceBootstrap(addresses: readonly SocketAddress[]): void {
-    this.#bootstrap = addresses;
+    this.#anyBroker.bootstrap = addresses;
   }
 
   /** Called after a topic was deleted. */
@@ -290,6 +323,7 @@ export class ClusterLink {
 
   close(): void {
     this.#closed.abort(closedError());
+    this.watch.close();
     this.#connections.close();
   }
 
@@ -314,74 +348,21 @@ export class ClusterLink {
    * Sends a request to any broker, and to further ones while none responds, as after a power loss. The request must be
    * safe to repeat.
    */
-  async callAnyBroker<A extends Api>(api: A, request: RequestFor<A>): Promise<ResponseOf<A>> {
-    const { promise, resolve, reject } = defer<ResponseOf<A>>();
-    const targets = this.#furtherTargets();
-    const askNext = (): void => {
-      const { done, value: target } = targets.next();
-      if (done) return;
-      // The first attempt reports a failure.
-      this.call(target, api, request).then(resolve, fallbackTo(undefined));
-      timer = this.ports.clock.setTimer(noResponseMs, askNext);
-    };
-    this.call('any', api, request).then(resolve, reject);
-    let timer = this.ports.clock.setTimer(noResponseMs, askNext);
-    return await promise.finally(() => timer.cancel());
-  }
-
-  /**
-   * Whom to ask after a broker that does not respond. `any` also reaches the bootstrap addresses, but can be the frozen
-   * broker every time: the others have been silent for just as long while their writes wait for it.
-   */
-  *#furtherTargets(): Generator<Target, void> {
-    yield 'any';
-    if (this.view.brokers.size < 2) return;
-    for (const broker of this.#shuffled([...this.view.brokers.keys()]).slice(0, maxBrokersToQuery)) yield { broker };
+  async callAnyBroker<A extends Api>(api: A, request: RequestFor<A>, limits?: CallLimits): Promise<ResponseOf<A>> {
+    if (this.isClosed) throw closedError();
+    const response = await this.#anyBroker.call(api, request, limits);
+    this.#hasContact = true;
+    return response;
   }
 
   /** Whether other brokers confirm that a partition does not exist. False while too few of them respond. */
   async isMissing(name: string, partition: number): Promise<boolean> {
     if (this.view.brokers.size < 2) return true;
-    const responses = await this.#queryBrokers([name]);
+    const responses = await this.#anyBroker.querySeveral([name]);
     const received = responses.filter((response) => response !== undefined);
     const found = received.filter(({ topics }) => (topics[0]?.partitions.length ?? 0) > partition);
     for (const response of found) this.view.apply(await withoutStaleIds(this.view, response, async () => responses));
     return found.length === 0 && received.length > responses.length / 2;
-  }
-
-  /**
-   * Requests metadata from several brokers, because one with a hung disk or a network partition can have stale metadata.
-   *
-   * @returns undefined for each that has not responded in time
-   */
-  async #queryBrokers(names: readonly string[]): Promise<readonly (MetadataResponse | undefined)[]> {
-    const request = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
-    const settled = new AbortController();
-    const ignore = (): undefined => undefined;
-    const late = delay(this.ports.clock, noResponseMs, settled.signal).then(ignore, ignore);
-    const query = async (address: SocketAddress) =>
-      (await this.#connections.get(address, 'requests')).call(apis.metadata, request);
-    const brokers = this.#shuffled([...this.view.brokers.values()]).slice(0, maxBrokersToQuery);
-    const responses = brokers.map((address) => Promise.race([query(address).catch(ignore), late]));
-    return await Promise.all(responses).finally(() => settled.abort());
-  }
-
-  #connectToAny(): Promise<BrokerConnection> {
-    // All brokers may have moved since the last response, so the bootstrap addresses are tried too.
-    const all = [...this.#shuffled([...this.view.brokers.values()]), ...this.#shuffled(this.#bootstrap)];
-    const opened = all.flatMap((address) => this.#connections.opened(address, 'requests') ?? []);
-    const [first] = opened.toSorted((one, other) => one.silentMs - other.silentMs);
-    const addresses = all.filter((address) => this.#connections.opened(address, 'requests') === undefined);
-    if (first !== undefined && (first.silentMs < hangingMs || addresses.length === 0)) return Promise.resolve(first);
-    return connectToAny(addresses, this.ports.clock, (address) => this.#connections.get(address, 'requests'));
-  }
-
-  #shuffled<T>(items: readonly T[]): T[] {
-    const { random } = this.ports;
-    const left = [...items];
-    const shuffled: T[] = [];
-    while (left.length > 0) shuffled.push(...left.splice(random.below(left.length), 1));
-    return shuffled;
   }
 }
 

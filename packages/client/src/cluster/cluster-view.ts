@@ -1,5 +1,5 @@
 import { errorCodes, type MetadataResponse, zeroUuid } from '@streambus/kafka';
-import type { SocketAddress } from '@streambus/runtime';
+import { formatAddress, type SocketAddress } from '@streambus/runtime';
 import type { TopicPartition } from '../records/topic-partition.ts';
 
 /** A partition, as the latest metadata response describes it. */
@@ -41,7 +41,10 @@ export interface NamedLeader {
   readonly leaderEpoch: number;
 }
 
-/** The client's metadata cache, without I/O. A stale response never overwrites a newer leader. */
+/** Above this number, the broker that left first is forgotten. */
+const maxDeparted = 100;
+
+/** The client's metadata cache, without I/O. A stale response never overwrites a newer leader or list of brokers. */
 export class ClusterView {
   readonly #brokers = new Map<number, SocketAddress>();
   readonly #topics = new Map<string, KnownTopic>();
@@ -49,6 +52,11 @@ export class ClusterView {
   readonly #previousIds = new Map<string, string>();
   /** Errors of the last response, by topic. */
   readonly #errors = new Map<string, number>();
+  /** The ids of the listed brokers, by address. */
+  #ids = new Map<string, number>();
+  readonly #departed = new Set<string>();
+  #departures = 0;
+  #leaderChanges = 0;
   #version = 0;
   #controller: number | undefined;
   #clusterId: string | undefined;
@@ -60,6 +68,44 @@ export class ClusterView {
 
   get brokers(): ReadonlyMap<number, SocketAddress> {
     return this.#brokers;
+  }
+
+  /** How often an address has left the list of brokers. */
+  get departures(): number {
+    return this.#departures;
+  }
+
+  /** Increases when partitions get other leaders. */
+  get leaderChanges(): number {
+    return this.#leaderChanges;
+  }
+
+  idOf(address: string): number | undefined {
+    return this.#ids.get(address);
+  }
+
+  /** Whether the cluster has listed a broker at this address, and no longer does. */
+  hasDeparted(address: string): boolean {
+    return this.#departed.has(address);
+  }
+
+  /** Whether a partition has a leader, and at another address than this. */
+  isLedElsewhere({ topic, partition }: TopicPartition, address: string): boolean {
+    const leader = this.#brokers.get(this.leaderOf(topic, partition)?.id ?? -1);
+    return leader !== undefined && formatAddress(leader) !== address;
+  }
+
+  /** Whether a response comes from a broker that has missed an election, or says that it may have. */
+  isStale({ topics, isUnconfirmed }: MetadataResponse): boolean {
+    const isOlder = ({ name, topicId, partitions }: TopicResponse): boolean => {
+      const known = this.#topics.get(name ?? '');
+      if (known?.id !== topicId) return false;
+      return partitions.some(
+        ({ partitionIndex, leaderEpoch }) =>
+          leaderEpoch >= 0 && leaderEpoch < (known.partitions[partitionIndex]?.leaderEpoch ?? -1),
+      );
+    };
+    return isUnconfirmed === true || topics.some(isOlder);
   }
 
   /** The broker that takes administrative requests. */
@@ -108,13 +154,33 @@ export class ClusterView {
 
   apply(response: MetadataResponse): void {
     this.#version++;
-    if (response.brokers.length > 0) {
-      this.#brokers.clear();
-      for (const { nodeId, host, port } of response.brokers) this.#brokers.set(nodeId, { host, port });
-    }
-    this.#controller = response.controllerId < 0 ? undefined : response.controllerId;
-    this.#clusterId = response.clusterId ?? undefined;
+    const isStale = this.isStale(response);
     for (const topic of response.topics) this.#applyTopic(topic);
+    if (response.brokers.length > 0 && !isStale) this.#brokers.clear();
+    for (const { nodeId, host, port } of response.brokers) {
+      const isOutdated = isStale && this.hasDeparted(formatAddress({ host, port })) && !this.#leads(nodeId);
+      if (!isOutdated) this.#brokers.set(nodeId, { host, port });
+    }
+    this.#indexBrokers();
+    if (!isStale || !response.brokers.some(({ nodeId }) => nodeId === this.#controller))
+      this.#controller = response.controllerId < 0 ? undefined : response.controllerId;
+    this.#clusterId = response.clusterId ?? undefined;
+  }
+
+  #leads(broker: number): boolean {
+    return [...this.#topics.values()].some(({ partitions }) => partitions.some(({ leader }) => leader === broker));
+  }
+
+  #indexBrokers(): void {
+    const before = this.#ids;
+    this.#ids = new Map(Array.from(this.#brokers, ([id, address]) => [formatAddress(address), id]));
+    for (const address of before.keys()) {
+      if (this.#ids.has(address)) continue;
+      this.#departed.add(address);
+      this.#departures++;
+    }
+    for (const address of this.#departed)
+      if (this.#ids.has(address) || this.#departed.size > maxDeparted) this.#departed.delete(address);
   }
 
   /** Applies a leader hint from a broker that is not the leader. @returns whether the view changed */
@@ -128,7 +194,9 @@ export class ClusterView {
     const view = known?.partitions[partition];
     if (known === undefined || view === undefined || leaderId < 0 || leaderEpoch <= view.leaderEpoch) return false;
     for (const { nodeId, host, port } of endpoints) this.#brokers.set(nodeId, { host, port });
+    if (endpoints.length > 0) this.#indexBrokers();
     if (!this.#brokers.has(leaderId)) return false;
+    this.#leaderChanges++;
     known.partitions[partition] = { ...view, leader: leaderId, leaderEpoch };
     this.#version++;
     return true;
@@ -157,6 +225,7 @@ export class ClusterView {
     const views = partitions
       .map((partition) => newer(partition, isSame ? known.partitions[partition.partitionIndex] : undefined))
       .sort((one, other) => one.index - other.index);
+    if (isSame && views.some(({ index, leader }) => leader !== known.partitions[index]?.leader)) this.#leaderChanges++;
     // A topic never shrinks, so a response with fewer partitions is stale.
     if (isSame && id !== undefined) views.push(...known.partitions.slice((views.at(-1)?.index ?? -1) + 1));
     if (known?.id !== undefined && !isSame) {

@@ -18,17 +18,36 @@ type Send = (request: RequestFor<typeof apis.findCoordinator>) => Promise<FindCo
 /** Caches the group and transaction coordinators that have been looked up. */
 export class Coordinators {
   readonly #known = new Map<string, SocketAddress>();
+  readonly #lookups = new Map<string, Promise<SocketAddress>>();
+  readonly #send: Send;
+
+  constructor(send: Send) {
+    this.#send = send;
+  }
 
   /** @throws ClientError, `retriable` while there is no coordinator */
-  async find(type: CoordinatorType, key: string, send: Send): Promise<SocketAddress> {
+  async find(type: CoordinatorType, key: string): Promise<SocketAddress> {
     const name = `${type} ${key}`;
     const known = this.#known.get(name);
     if (known !== undefined) return known;
-    const address = await lookUpCoordinator(type, key, send);
+    const address = await lookUpCoordinator(type, key, this.#send);
     const [oldest = name] = this.#known.keys();
     if (this.#known.size >= maxCoordinators) this.#known.delete(oldest);
     this.#known.set(name, address);
     return address;
+  }
+
+  /** Asks the cluster without the cache. Concurrent callers share a request. @throws ClientError */
+  lookUp(type: CoordinatorType, key: string): Promise<SocketAddress> {
+    const name = `${type} ${key}`;
+    const lookup =
+      this.#lookups.get(name) ?? lookUpCoordinator(type, key, this.#send).finally(() => this.#lookups.delete(name));
+    this.#lookups.set(name, lookup);
+    return lookup;
+  }
+
+  forgetAt(isGone: (address: SocketAddress) => boolean): void {
+    for (const [name, address] of this.#known) if (isGone(address)) this.#known.delete(name);
   }
 
   /** Called when a broker says that it is not the coordinator, or does not respond. */
@@ -37,8 +56,7 @@ export class Coordinators {
   }
 }
 
-/** Asks the cluster, without the cache. @throws ClientError, `retriable` while there is no coordinator */
-export async function lookUpCoordinator(type: CoordinatorType, key: string, send: Send): Promise<SocketAddress> {
+async function lookUpCoordinator(type: CoordinatorType, key: string, send: Send): Promise<SocketAddress> {
   const keyType = keyTypes[type];
   const response = await send((version) =>
     version >= listVersion ? { keyType, coordinatorKeys: [key] } : { keyType, key },

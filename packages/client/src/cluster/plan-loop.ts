@@ -1,5 +1,6 @@
 import { Backoff, delay, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 import type { ClientPorts } from '../connection/ports.ts';
+import type { Failovers } from './failovers.ts';
 import { retryBounds } from './retry-deadline.ts';
 
 /** Planning earlier than asked does no harm, and a timer cannot wait for any time. */
@@ -11,11 +12,15 @@ export class PlanLoop {
   readonly #ports: ClientPorts;
   readonly #run: () => void;
   readonly #backoff: Backoff;
+  readonly #failovers: Failovers;
+  /** Set from a failure until the core no longer waits for any time. */
+  #unsubscribe: (() => void) | undefined;
   #timer: Timer | undefined;
   #wakeAtMs = Number.POSITIVE_INFINITY;
   #isRefreshing = false;
 
-  constructor(ports: ClientPorts, run: () => void) {
+  constructor({ ports, failovers }: { readonly ports: ClientPorts; readonly failovers: Failovers }, run: () => void) {
+    this.#failovers = failovers;
     this.#ports = ports;
     this.#run = run;
     this.#backoff = new Backoff(retryBounds, ports.random);
@@ -33,6 +38,10 @@ export class PlanLoop {
 
   /** @param wakeAtMs - in monotonic milliseconds; Infinity for never */
   wakeAt(wakeAtMs: number): void {
+    if (wakeAtMs === Number.POSITIVE_INFINITY) {
+      this.#unsubscribe?.();
+      this.#unsubscribe = undefined;
+    }
     if (wakeAtMs === this.#wakeAtMs) return;
     this.#wakeAtMs = wakeAtMs;
     this.#timer?.cancel();
@@ -46,6 +55,7 @@ export class PlanLoop {
 
   /** Loads metadata unless that is in progress, and plans afterwards. */
   async refresh(load: () => Promise<void>): Promise<void> {
+    this.#unsubscribe ??= this.#failovers.subscribe(() => this.schedule());
     if (this.#isRefreshing) return;
     this.#isRefreshing = true;
     try {

@@ -1,8 +1,10 @@
-import { backoffMs, delay } from '@streambus/runtime';
+import { backoffMs } from '@streambus/runtime';
 import type { ClientPorts } from '../connection/ports.ts';
 import { ClientError, copyError } from '../support/errors/client-error.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
 import { withinDeadline } from '../support/options/callbacks.ts';
+import type { BrokerWatch } from './broker-watch.ts';
+import type { Failovers } from './failovers.ts';
 import { Outage } from './outage.ts';
 
 /** The backoff between attempts. A failover takes a few attempts. */
@@ -27,6 +29,12 @@ export interface RetryOptions {
   readonly outages?: Set<Outage>;
 }
 
+interface RetryDependencies {
+  readonly ports: ClientPorts;
+  readonly failovers: Failovers;
+  readonly watch: BrokerWatch;
+}
+
 /**
  * Retries an attempt while it throws retriable errors, until the deadline.
  *
@@ -37,7 +45,7 @@ export interface RetryOptions {
  */
 export async function retryUntilDeadline<T>(
   what: string,
-  ports: ClientPorts,
+  { ports, failovers, watch }: RetryDependencies,
   timeoutMs: () => number,
   limitMs: number,
   { signal, onRetry, outages, newTopicMs = defaultNewTopicMs }: RetryOptions,
@@ -52,13 +60,17 @@ export async function retryUntilDeadline<T>(
   let missingSinceMs: number | undefined;
   const timeoutError = (): ClientError => {
     isLate = true;
-    const message = `cannot ${what} within ${limitMs} ms: ${last?.message ?? 'the cluster has not responded'}`;
+    const message = `cannot ${what} within ${limitMs} ms: ${last?.message ?? `the cluster has not responded${watch.advice()}`}`;
     const options = { outcome: 'unknown', retriable: true } as const;
     return last ? copyError(last, { message, ...options }) : new ClientError('CLIENT_TIMEOUT', message, options);
   };
   const limited = (result: Promise<T>): Promise<T> => {
     const leftMs = Math.max(0, beganMs + limitMs - clock.monotonicMs());
     return leftMs > maxTimerMs ? result : withinDeadline(result, { clock, timeoutMs: leftMs, timeoutError });
+  };
+  const deadlineError = (error: ClientError): ClientError => {
+    const message = `cannot ${what} within ${timeoutMs()} ms: ${error.message}`;
+    return copyError(error, { message, outcome: isUnknown ? 'unknown' : 'rejected' });
   };
   try {
     for (let failures = 1; ; failures++) {
@@ -75,13 +87,10 @@ export async function retryUntilDeadline<T>(
         if (missingSinceMs !== undefined && clock.monotonicMs() - missingSinceMs >= newTopicMs)
           throw copyError(thrown, { retriable: false });
         const waitMs = backoffMs(failures, retryBounds, random);
-        if (clock.monotonicMs() + waitMs >= beganMs + timeoutMs()) {
-          const message = `cannot ${what} within ${timeoutMs()} ms: ${thrown.message}`;
-          throw copyError(thrown, { message, outcome: isUnknown ? 'unknown' : 'rejected' });
-        }
+        if (clock.monotonicMs() + waitMs >= beganMs + timeoutMs()) throw deadlineError(thrown);
         outage?.note(thrown);
         onRetry?.(thrown);
-        await delay(clock, waitMs, signal);
+        if (await failovers.wait(clock, waitMs, signal)) failures = 0;
       }
     }
   } finally {

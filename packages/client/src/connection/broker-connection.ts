@@ -31,6 +31,13 @@ import { ConnectionError, explainDial, explainHandshake, isTimeout } from './con
 import type { ClientPorts } from './ports.ts';
 import { Throttle } from './throttle.ts';
 import { type OfferedVersions, offeredVersions } from './versions.ts';
+import {
+  type ConnectionWatcher,
+  type IsMoved,
+  isUnconfirmed,
+  type PendingCall,
+  type WatchedConnection,
+} from './watched-connection.ts';
 
 /** The ApiVersions version that every broker since Kafka 2.4 supports. */
 const apiVersionsVersion = 3;
@@ -43,6 +50,7 @@ const renewAfter = 0.8;
 const slowApis: ReadonlySet<string> = new Set([apis.fetch.name, apis.shareFetch.name, apis.shareAcknowledge.name]);
 /** This many bytes of a response identify another protocol. */
 const protocolBytes = 5;
+const largeUploadBytes = 64 * 1024;
 
 export type ConnectionSettings = Pick<
   ClientSettings,
@@ -61,8 +69,14 @@ export interface CallLimits {
   readonly version?: number | undefined;
 }
 
+export interface WatchedCallLimits extends CallLimits {
+  readonly isMoved?: IsMoved | undefined;
+  /** The caller also asks other brokers, so a late response needs no failover. */
+  readonly isHedged?: boolean;
+}
+
 /** An authenticated connection to one broker. It calls each API in the newest version that both sides support. */
-export class BrokerConnection {
+export class BrokerConnection implements WatchedConnection {
   readonly address: string;
   readonly #connection: Connection;
   readonly #client: ProtocolClient;
@@ -72,9 +86,16 @@ export class BrokerConnection {
   #versions: OfferedVersions = offeredVersions([]);
   /** Set during re-authentication, when the broker refuses other requests. */
   #reauthentication: Promise<void> | undefined;
-  #pendingCalls = 0;
-  /** The time of the last response, or the time when the oldest pending request was sent. */
-  #lastActivityMs = 0;
+  readonly #pending: PendingCall[] = [];
+  #watcher: ConnectionWatcher | undefined;
+  #isMoved: IsMoved | undefined;
+  #firstBytes = '';
+  #abandonReason: string | undefined;
+  #receivedAtMs = Number.NEGATIVE_INFINITY;
+  /** Since when there have been pending calls without a break. */
+  #busySinceMs = 0;
+  /** The bytes that were sent since then. */
+  #busyBytes = 0;
   /** Whether the broker has responded to a request that requires authentication. */
   #isTrusted = false;
   #roundTripMs = Number.POSITIVE_INFINITY;
@@ -85,7 +106,16 @@ export class BrokerConnection {
     this.address = address;
     this.#connection = connection;
     this.#throttle = new Throttle(ports.clock);
-    this.#client = createProtocolClient(connection, {
+    const observed = observeConnection(connection, {
+      onWrite: (chunks) => {
+        for (const { length } of chunks) this.#busyBytes += length;
+      },
+      onData: (chunk) => {
+        this.#receivedAtMs = ports.clock.monotonicMs();
+        this.#firstBytes ||= String.fromCharCode(...chunk.subarray(0, protocolBytes));
+      },
+    });
+    this.#client = createProtocolClient(observed, {
       clientId: settings.clientId,
       clock: ports.clock,
       timeoutMs: settings.requestTimeoutMs,
@@ -145,13 +175,7 @@ export class BrokerConnection {
       rethrowProgrammingError(thrown);
       throw thrown instanceof ClientError ? thrown : explainDial(address, thrown);
     }
-    let received = '';
-    const connection = observeConnection(dialed, {
-      onData(chunk) {
-        received ||= String.fromCharCode(...chunk.subarray(0, protocolBytes));
-      },
-    });
-    const opened = new BrokerConnection(address, connection, settings, ports);
+    const opened = new BrokerConnection(address, dialed, settings, ports);
     const stopListening = signal && onAbort(signal, () => opened.close());
     if (signal?.aborted) opened.close();
     try {
@@ -161,7 +185,9 @@ export class BrokerConnection {
     } catch (thrown) {
       opened.close();
       rethrowProgrammingError(thrown);
-      throw thrown instanceof ClientError ? thrown : explainHandshake(address, thrown, { received, tls, timeoutMs });
+      throw thrown instanceof ClientError
+        ? thrown
+        : explainHandshake(address, thrown, { received: opened.#firstBytes, tls, timeoutMs });
     } finally {
       stopListening?.();
     }
@@ -171,9 +197,22 @@ export class BrokerConnection {
     return this.#client.isClosed;
   }
 
-  /** How long in-flight requests have had no response, in milliseconds; 0 if there are none. */
+  get pending(): readonly PendingCall[] {
+    return this.#pending;
+  }
+
+  get receivedAtMs(): number {
+    return this.#receivedAtMs;
+  }
+
+  get isUploading(): boolean {
+    return this.#busyBytes >= largeUploadBytes;
+  }
+
   get silentMs(): number {
-    return this.#pendingCalls === 0 ? 0 : this.#ports.clock.monotonicMs() - this.#lastActivityMs;
+    if (this.#pending.length === 0) return 0;
+    const sinceMs = Math.max(this.#busySinceMs, this.#receivedAtMs, this.#throttle.untilMs);
+    return Math.max(0, this.#ports.clock.monotonicMs() - sinceMs);
   }
 
   /** The time of the fastest response so far, which is mostly that of the network. */
@@ -201,10 +240,14 @@ export class BrokerConnection {
    * @throws ClientError `CLIENT_UNSUPPORTED`, `CLIENT_LOGIN`, or `CLIENT_UNREACHABLE` with outcome `unknown` when no
    * response came
    */
-  async call<A extends Api>(api: A, request: RequestFor<A>, limits: CallLimits = {}): Promise<ResponseOf<A>> {
+  async call<A extends Api>(api: A, request: RequestFor<A>, limits: WatchedCallLimits = {}): Promise<ResponseOf<A>> {
     const throttled = this.#throttle.wait();
     if (throttled !== undefined) await throttled;
-    if (this.#reauthentication !== undefined) await this.#reauthentication;
+    if (this.#reauthentication !== undefined) {
+      const waiting = this.#beginCall(0, limits);
+      await this.#reauthentication;
+      this.#endCall(waiting);
+    }
     const version = limits.version ?? this.versionOf(api, limits.maxVersion);
     if (version === undefined) {
       const message = `${this.address} supports no version of ${api.name} that this client supports`;
@@ -213,15 +256,16 @@ export class BrokerConnection {
     const body = typeof request === 'function' ? (request as (version: number) => RequestInputOf<A>)(version) : request;
     const { clock } = this.#ports;
     const beganMs = clock.monotonicMs();
-    if (this.#pendingCalls++ === 0) this.#lastActivityMs = beganMs;
+    const pending = this.#beginCall(waitOf(api, body), limits);
     const publish = requestChannel.hasSubscribers ? this.#observe(api, version) : undefined;
     try {
       const response = await this.#client.call(api, version, body, limits.timeoutMs);
       this.#throttle.observe(response);
       this.#isTrusted = true;
-      this.#lastActivityMs = clock.monotonicMs();
-      if (api.key === apis.produce.key) this.#lastProducedMs = this.#lastActivityMs;
-      this.#roundTripMs = Math.min(this.#roundTripMs, this.#lastActivityMs - beganMs);
+      if (!limits.isHedged && isUnconfirmed(response)) this.#watcher?.onFailure(this.address);
+      const endedMs = clock.monotonicMs();
+      if (api.key === apis.produce.key) this.#lastProducedMs = endedMs;
+      this.#roundTripMs = Math.min(this.#roundTripMs, endedMs - beganMs);
       publish?.(response, undefined);
       return response;
     } catch (thrown) {
@@ -230,12 +274,37 @@ export class BrokerConnection {
       publish?.({}, error);
       throw error;
     } finally {
-      this.#pendingCalls--;
+      this.#endCall(pending);
     }
   }
 
   close(): void {
+    // A call that this end cuts off says nothing about the broker.
+    this.#watcher = undefined;
     this.#client.close();
+  }
+
+  abandon(reason: string): void {
+    this.#abandonReason = reason;
+    this.close();
+  }
+
+  /** @param isMoved - applies to calls that have none of their own */
+  watch(watcher: ConnectionWatcher, isMoved?: IsMoved): void {
+    this.#watcher = watcher;
+    this.#isMoved = isMoved;
+  }
+
+  #beginCall(waitMs: PendingCall['waitMs'], { isMoved = this.#isMoved, isHedged }: WatchedCallLimits): PendingCall {
+    const call = { waitMs: isHedged ? Number.POSITIVE_INFINITY : waitMs, isMoved };
+    if (this.#pending.push(call) === 1) this.#busySinceMs = this.#ports.clock.monotonicMs();
+    this.#watcher?.onCall();
+    return call;
+  }
+
+  #endCall(call: PendingCall): void {
+    this.#pending.splice(this.#pending.indexOf(call), 1);
+    if (this.#pending.length === 0) this.#busyBytes = 0;
   }
 
   /** @returns a function that publishes the request's diagnostics event when it ends */
@@ -258,11 +327,13 @@ export class BrokerConnection {
     if (thrown instanceof KafkaError && thrown.code === 'KAFKA_INVALID_VALUE')
       return new ClientError('CLIENT_INVALID', `${api.name}: ${thrown.message}`, { cause: thrown });
     const options = { cause: thrown, outcome: 'unknown', retriable: true } as const;
-    if (!this.#isTrusted && !isTimeout(thrown) && this.#settings.sasl === undefined) {
+    const advice = this.#watcher?.onFailure(this.address) ?? '';
+    const isClosedByPeer = !isTimeout(thrown) && this.#abandonReason === undefined;
+    if (!this.#isTrusted && isClosedByPeer && this.#settings.sasl === undefined) {
       const message = `${this.address} closed the connection at the first request; it may require authentication (option sasl)`;
       return new ConnectionError('CLIENT_LOGIN', message, { ...options, problem: 'needsSasl' });
     }
-    const message = `${this.address} did not respond to ${api.name}: ${toError(thrown).message}`;
+    const message = `${this.address} did not respond to ${api.name}: ${this.#abandonReason ?? toError(thrown).message}${advice}`;
     const details = isTimeout(thrown)
       ? { problem: 'timeout' as const, silentMs: this.silentMs }
       : { problem: 'closed' as const };
@@ -321,4 +392,10 @@ export class BrokerConnection {
     });
     void this.closed.then(() => timer.cancel());
   }
+}
+
+function waitOf({ key }: Api, request: unknown): PendingCall['waitMs'] {
+  if (key === apis.joinGroup.key || key === apis.syncGroup.key) return 'rebalance';
+  const isFetch = key === apis.fetch.key || key === apis.shareFetch.key;
+  return isFetch ? ((request as { readonly maxWaitMs?: number }).maxWaitMs ?? 0) : 0;
 }

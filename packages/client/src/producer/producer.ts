@@ -1,12 +1,11 @@
 import type { CompressionCodec, RecordInput } from '@streambus/kafka';
-import { reportIfProgrammingError } from '@streambus/runtime';
+import { formatAddress, reportIfProgrammingError } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { TopicView } from '../cluster/cluster-view.ts';
 import { closedError } from '../cluster/connections.ts';
 import { Outage } from '../cluster/outage.ts';
 import { PlanLoop } from '../cluster/plan-loop.ts';
 import { deletedTopicMs } from '../cluster/retry-deadline.ts';
-import { watchBroker } from '../cluster/watch-broker.ts';
 import { copyBytes, type OutgoingRecord, type SentRecord, toRecordInput } from '../records/outgoing-record.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 import { type ChoosePartition, checkTopicName } from '../records/topics/topic.ts';
@@ -76,10 +75,14 @@ export class Producer {
     this.#transaction = transaction;
     this.#acks = acks;
     this.#outage = new Outage(link.ports, 'send records', transaction?.outages);
-    const limits = { ...link.settings, acks, endsAtFailure: endsAtFailure === true };
+    const explainDelay = ({ topic, partition }: TopicPartition): string => {
+      const leader = link.view.brokers.get(link.view.leaderOf(topic, partition)?.id ?? -1);
+      return leader === undefined ? '' : link.watch.advice(formatAddress(leader));
+    };
+    const limits = { ...link.settings, acks, explainDelay, endsAtFailure: endsAtFailure === true };
     this.#core = new ProducerCore(limits, link.view, link.ports.random, transaction !== undefined);
     this.#partitioner = new Partitioner(this.#core, link.ports.random);
-    this.#loop = new PlanLoop(link.ports, () => this.#run());
+    this.#loop = new PlanLoop(link, () => this.#run());
   }
 
   /** The size of the unacknowledged records. */
@@ -321,11 +324,6 @@ export class Producer {
       if (codec === undefined) return encodeWith(batch);
       return compressAhead(batch, codec, this.#link).then((ahead) => encodeWith(batch, ahead));
     };
-    const endWatch = watchBroker(this.#link, {
-      broker: request.broker,
-      connectionId: 'requests',
-      led: request.batches,
-    });
     let time: ResponseTime | undefined;
     const responses = await sendProduce(this.#link, request, {
       encode,
@@ -336,7 +334,6 @@ export class Producer {
       transaction: this.#transaction,
       acks: this.#acks,
     });
-    endWatch();
     this.#core.endRequest(request.broker, time);
     const nowMs = this.#link.ports.clock.monotonicMs();
     for (const [batch, response] of responses) this.#core.handleResponse(batch, response, nowMs);

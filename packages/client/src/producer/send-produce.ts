@@ -52,7 +52,8 @@ export async function sendProduce<Receipt extends RecordReceipt>(
 ): Promise<BatchResults<Receipt>> {
   const all = (lost: ClientError): BatchResults<Receipt> => new Map(batches.map((batch) => [batch, { lost }]));
   try {
-    const connection = await link.connect({ broker });
+    const isMoved = (address: string): boolean => batches.some((each) => link.view.isLedElsewhere(each, address));
+    const connection = await link.connect({ broker }, 'requests', isMoved);
     const ids = new Map(batches.map(({ topic }) => [topic, link.view.topic(topic)?.id]));
     const outdated = batches.find(
       ({ topic, delayed }) => delayed !== undefined && delays.isRecreated(topic, ids.get(topic)),
@@ -78,7 +79,7 @@ export async function sendProduce<Receipt extends RecordReceipt>(
       transactionalId: transaction?.transactionalId ?? null,
     };
     const newest = transaction?.isImplicit === false ? lastExplicitVersion : Number.POSITIVE_INFINITY;
-    const limits = { maxVersion: hasIds ? newest : Math.min(newest, lastVersionWithNames) };
+    const limits = { isMoved, maxVersion: hasIds ? newest : Math.min(newest, lastVersionWithNames) };
     const sentMs = link.ports.clock.monotonicMs();
     const response = await connection.call(apis.produce, request, limits);
     onResponse({ tookMs: link.ports.clock.monotonicMs() - sentMs, roundTripMs: connection.roundTripMs });

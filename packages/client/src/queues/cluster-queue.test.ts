@@ -34,3 +34,19 @@ it.each(['waiting', 'delayed', 'failed', 'completed'] as const)(
     expect(ids).toEqual(['a', 'b', 'c']);
   },
 );
+
+it.each([
+  ['get', 2],
+  ['cancel', 1],
+] as const)('after an aborted %s without a response, %i calls for its id have been sent', async (method, expected) => {
+  let sent = 0;
+  const retry = () => new Promise(() => sent++);
+  const queue = new ClusterQueue('mails', {}, { link: { retry }, ensure() {}, order: new CallOrder() } as never);
+  const stop = new AbortController();
+  const aborted = queue[method]('ann', { signal: stop.signal });
+  stop.abort();
+  await expect(aborted).rejects.toMatchObject({ code: 'CLIENT_ABORTED' });
+  void queue.promote('ann');
+  await new Promise(setImmediate);
+  expect(sent).toBe(expected);
+});

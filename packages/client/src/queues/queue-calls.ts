@@ -32,9 +32,11 @@ export class QueueCalls {
     const job = { id, isExact: true };
     const call = () =>
       this.callForJob(`${kind} a job of`, (transport) => operation(transport, this.#queue, job), signal);
-    // Later calls for the id still wait for a request that has been sent.
-    return abortable(signal, `${kind} of the queue ${this.#queue}`, kind === 'get' ? 'rejected' : 'unknown', () =>
-      this.#dependencies.order.run(id, kind, call, signal),
+    const what = `${kind} of the queue ${this.#queue}`;
+    // Later calls for the id still wait for an aborted change, which may take effect, but not for an aborted read.
+    const ordered = kind === 'get' ? () => abortable(signal, what, 'rejected', call) : call;
+    return abortable(signal, what, kind === 'get' ? 'rejected' : 'unknown', () =>
+      this.#dependencies.order.run(id, kind, ordered, signal),
     );
   }
 

@@ -143,3 +143,30 @@ it('does not take a topic for compacted if its settings cannot be read', async (
   errorCode = errorCodes.REQUEST_TIMED_OUT;
   await expect(cluster.table(await real.topic(), { allowUncompacted: false })).rejects.toThrow('is not compacted');
 });
+
+it.for(['before', 'after'])('is not current if its leader is cut off %s it is opened', async (when) => {
+  const [prices, broker, clock] = [await createPrices(), new Interceptor(), createSkippingClock()];
+  let isUnconfirmed = when === 'before';
+  broker.on(apis.fetch, (response) => ({ ...response, isUnconfirmed }));
+  broker.on(apis.listOffsets, (response) => ({ ...response, isUnconfirmed }));
+  const writer = real.connect();
+  const table = await real.connect({}, { dial: broker.dial, clock, logger: silentLogger }).table(prices);
+  expect(table.status().isHealthy).toBe(!isUnconfirmed);
+  isUnconfirmed = true;
+  let hasCaughtUp = false;
+  const caughtUp = table.catchUp().then(() => {
+    hasCaughtUp = true;
+  });
+  // The probe of catchUp times out on the way, which leaves only fetches to report the end.
+  for (const value of ['1', '2', '3', '4']) {
+    await writer.send(prices, { key: 'tea', value });
+    await expect.poll(() => table.get('tea'), { interval: 5 }).toBe(value);
+    clock.skip(3000);
+  }
+  expect(hasCaughtUp).toBe(false);
+  expect(table.status().ageMs).toBeGreaterThanOrEqual(12_000);
+  isUnconfirmed = false;
+  await writer.send(prices, { key: 'tea', value: '5' });
+  await Promise.all([caughtUp, table.catchUp()]);
+  expect(table.status().isHealthy).toBe(true);
+});

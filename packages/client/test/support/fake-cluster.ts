@@ -26,6 +26,7 @@ const served = [
   ...[apis.addPartitionsToTxn, apis.addOffsetsToTxn, apis.txnOffsetCommit, apis.endTxn],
   // A test that needs these overrides them.
   apis.createPartitions,
+  apis.listGroups,
   ...[apis.describeConfigs, apis.shareGroupHeartbeat, apis.shareFetch, apis.shareAcknowledge, apis.createTopics],
 ];
 

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { RequestOptions } from 'node:https';
 import { nodeClock } from '@streambus/runtime/node';
+import { askInTurn, type Verdict } from './ask-in-turn.ts';
 import { createResponseError, isSchemaResponse } from './registered-schemas.ts';
 
 /** An error of a request. It has a status if the registry has responded. */
@@ -33,6 +34,11 @@ interface RequestSettings {
   readonly timeoutMs: number;
 }
 
+interface Target {
+  readonly address: string;
+  readonly authorization?: string;
+}
+
 interface TextResponse {
   readonly ok: boolean;
   readonly status: number;
@@ -40,7 +46,7 @@ interface TextResponse {
 }
 
 /** `fetch` rejects a URL with credentials, and errors must not show them. */
-function splitCredentials(url: string): { readonly address: string; readonly authorization?: string } {
+function splitCredentials(url: string): Target {
   if (!URL.canParse(url) || !/^https?:/i.test(url)) return { address: String(url).replace(/^.*@/s, '***@') };
   const { username, password, origin, pathname } = new URL(url);
   if (username === '' && password === '') return { address: url };
@@ -73,36 +79,60 @@ function toFailure(url: string, { ok, status }: TextResponse, body: unknown): Er
   return Object.assign(new Error(`${url}: ${message ?? `status ${status}`}`), { status, errorCode, retriable });
 }
 
+function classifyFailure(path: string, { ok, status }: TextResponse, body: unknown): Verdict {
+  if (body === undefined || ok || status >= 500) return 'transient';
+  // Another address would return the same client error, but it may have a schema that this one has not read yet.
+  if (status !== 404) return 'final';
+  // An unknown id makes a record invalid, so every address gets its whole timeout to find it.
+  return path.startsWith('/schemas/') ? 'transient' : 'missing';
+}
+
 /** Creates a function that sends each request to the first address that responds. */
 export function createRegistryRequest({ registry, headers, tls, timeoutMs }: RequestSettings): Ask {
   const targets = new Set([registry].flat().map(splitCredentials));
   return async (path, isExpected = isSchemaResponse) => {
     const failures: Failure[] = [];
-    for (const target of [...targets]) {
+    const found: unknown[] = [];
+    const silent = new Set<Target>();
+    await askInTurn([...targets], nodeClock, async (target, ended) => {
+      silent.add(target);
       const { address, authorization } = target;
       const request = new AbortController();
       const timer = nodeClock.setTimer(timeoutMs, () => request.abort(new Error(`no response in ${timeoutMs} ms`)));
       try {
         const sent = new Headers({ accept: 'application/vnd.schemaregistry.v1+json', ...headers });
         if (authorization !== undefined && !sent.has('authorization')) sent.set('authorization', authorization);
-        const response = await get(`${address.replace(/\/+$/, '')}${path}`, sent, tls, request.signal);
+        const response = await get(
+          `${address.replace(/\/+$/, '')}${path}`,
+          sent,
+          tls,
+          AbortSignal.any([request.signal, ended]),
+        );
+        silent.delete(target);
         const body = parseBody(response.text);
-        if (response.ok && isExpected(body, path)) return body;
+        if (response.ok && isExpected(body, path)) {
+          found.push(body);
+          return 'final';
+        }
         failures.push(toFailure(`${address}${path}`, response, body));
-        // Another address would return the same client error, but it may have a schema that this one has not read yet.
-        if (body !== undefined && !response.ok && response.status < 500 && response.status !== 404) break;
+        return classifyFailure(path, response, body);
       } catch (thrown) {
-        // Tried last from now on, so that a silent address costs one timeout instead of one per lookup.
-        targets.delete(target);
-        targets.add(target);
+        if (ended.aborted) return 'unreachable';
         const problem = request.signal.aborted
           ? `does not respond within ${timeoutMs} ms`
           : describeFailure(address, thrown);
         failures.push(Object.assign(new Error(`${address} ${problem}`, { cause: thrown }), { retriable: true }));
+        return 'unreachable';
       } finally {
         timer.cancel();
       }
+    });
+    // Tried last from now on, so that a silent address delays only one lookup.
+    for (const target of silent) {
+      targets.delete(target);
+      targets.add(target);
     }
+    if (found.length > 0) return found[0];
     const refusal = failures.findLast(({ status }) => status !== undefined && status < 500);
     throw refusal ?? failures.at(-1) ?? new Error('the option "registry" of fromSubject has no URL');
   };

@@ -27,8 +27,8 @@ import { type Registered, SubjectEncoder } from './subject-encoder.ts';
 
 export interface SubjectOptions {
   /**
-   * One or more registry URLs, such as `http://localhost:9092`. If one does not respond, the next is tried. A user and
-   * password in a URL are sent with basic authentication.
+   * One or more registry URLs, such as `http://localhost:9092`. If one has not responded after 400 ms, the next is
+   * asked too. A user and password in a URL are sent with basic authentication.
    */
   readonly registry: string | readonly string[];
   /** Default: `TOPIC-key` or `TOPIC-value`. */

@@ -34,7 +34,7 @@ export interface GroupList {
 /** Lists the groups that the user may describe. @param brokers - default: all */
 export async function listGroups(transport: AdminTransport, brokers?: readonly number[]): Promise<GroupList> {
   const results = new ResultCollector<number, readonly ListedGroup[]>();
-  const brokerIds = brokers ?? (await findCoordinators(transport, results.errors));
+  const brokerIds = brokers ?? (await findCoordinators(transport, results.errors, true));
   const protocolTypes = new Map<string, string>();
   const listAt = async (broker: number): Promise<void> => {
     const response = await transport.call({ broker }, apis.listGroups, { statesFilter: [], typesFilter: [] });
@@ -56,13 +56,16 @@ export async function listGroups(transport: AdminTransport, brokers?: readonly n
 /**
  * Returns all brokers. No broker lists the groups in a partition of the offsets topic that has no leader, so the
  * replicas of such a partition get an error. Only a user that may describe that topic can know this.
+ *
+ * @param skipsSlow - omits a demoted broker that coordinates no group
  */
 export async function findCoordinators(
   transport: AdminTransport,
   errors: Map<number, Error>,
+  skipsSlow = false,
 ): Promise<readonly number[]> {
   // A request that names the topic would be refused for other users, and appear in the audit log.
-  const { brokers, topics } = await readMetadata(transport);
+  const { brokers, topics, demoted } = await readMetadata(transport);
   const partitions = topics.get(offsetsTopicName)?.partitions ?? [];
   const unavailable = (what: string, why: string) => protocolError(what, errorCodes.COORDINATOR_NOT_AVAILABLE, why);
   // A starting or stopping broker may return an empty broker list, which must not be mistaken for "no groups".
@@ -73,7 +76,9 @@ export async function findCoordinators(
     const why = `partition ${partition} of ${offsetsTopicName} has no leader`;
     errors.set(broker, unavailable(`cannot list the groups of broker ${broker}`, why));
   }
-  return [...brokers.keys()];
+  const mayCoordinate = (id: number): boolean =>
+    partitions.length === 0 || partitions.some(({ leader }) => leader === id);
+  return [...brokers.keys()].filter((id) => !(skipsSlow && demoted?.includes(id)) || mayCoordinate(id));
 }
 
 /** Deletes a group without members, and its offsets. @throws ClientError */

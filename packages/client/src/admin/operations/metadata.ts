@@ -28,6 +28,8 @@ export interface ClusterMetadata {
   readonly controller: number;
   /** The brokers that serve clients, in id order. */
   readonly brokers: ReadonlyMap<number, SocketAddress>;
+  /** The brokers that StreamBus has demoted for being slow, if there are any. */
+  readonly demoted?: readonly number[];
   /** In name order. */
   readonly topics: ReadonlyMap<string, TopicMetadata>;
   /** The partitions of all {@link topics}. */
@@ -75,7 +77,9 @@ export async function readMetadata(transport: AdminTransport, names?: readonly s
     if (!topics.has(name) && !errors.has(name)) errors.set(name, omittedError(`cannot describe the topic ${name}`));
   }
   const brokers = response.brokers.toSorted((one, other) => one.nodeId - other.nodeId);
+  const demoted = response.brokers.filter(({ isDemoted }) => isDemoted).map(({ nodeId }) => nodeId);
   return {
+    ...(demoted.length > 0 && { demoted }),
     clusterId: response.clusterId,
     controller: response.controllerId,
     brokers: new Map(brokers.map(({ nodeId, host, port }) => [nodeId, { host, port }])),

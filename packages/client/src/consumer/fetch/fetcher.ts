@@ -3,7 +3,6 @@ import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { type ConnectionId, closedError } from '../../cluster/connections.ts';
 import { Outage } from '../../cluster/outage.ts';
 import { PlanLoop } from '../../cluster/plan-loop.ts';
-import { watchBroker } from '../../cluster/watch-broker.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { type FetchAction, FetchCore, type FetchLimits, type PositionAction } from './core/fetch-core.ts';
@@ -16,6 +15,9 @@ export interface FetcherOptions extends FetchLimits {
   /** The rack of this client, for reading from the closest replica. */
   readonly rack: string;
 }
+
+/** A partition that moves to a broker waits for the fetch that is open there, so fetches are brief during a failover. */
+const failoverWaitMs = 100;
 
 /** Prefetches partitions by executing the plans of a {@link FetchCore}. */
 export class Fetcher {
@@ -35,7 +37,7 @@ export class Fetcher {
     this.outage = new Outage(link.ports, 'fetch records');
     this.#core = new FetchCore(link.view, link.ports.random, limits);
     this.#connectionId = link.reserveConnection('fetch');
-    this.#loop = new PlanLoop(link.ports, () => this.#run());
+    this.#loop = new PlanLoop(link, () => this.#run());
     this.#parts = {
       link,
       connectionId: this.#connectionId,
@@ -126,11 +128,8 @@ export class Fetcher {
     this.#sessions.set(action.broker, session);
     // A leader that is cut off from its controller was replaced without knowing it, and responds without an error.
     this.#link.keepFresh();
-    const { broker, partitions } = action;
-    const led = partitions.filter(({ closest }) => closest === undefined);
-    const endWatch = watchBroker(this.#link, { broker, connectionId: this.#connectionId, led });
-    const responses = await sendFetch(this.#parts, action, session);
-    endWatch();
+    const maxWaitMs = this.#link.watch.expectsFailover ? Math.min(action.maxWaitMs, failoverWaitMs) : action.maxWaitMs;
+    const responses = await sendFetch(this.#parts, { ...action, maxWaitMs }, session);
     if (this.#isClosed) return;
     if (responses instanceof ClientError)
       this.#link.ports.logger.debug({ err: responses }, 'records cannot be fetched; retrying');

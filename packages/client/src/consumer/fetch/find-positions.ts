@@ -1,10 +1,9 @@
 import { apis, errorCodes } from '@streambus/kafka';
 import { indexPartitions, partitionName } from '../../admin/operations/partitions.ts';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
-import { watchBroker } from '../../cluster/watch-broker.ts';
 import { byTopic } from '../../records/by-topic.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
-import type { ClientError } from '../../support/errors/client-error.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
 import { protocolError } from '../../support/errors/protocol-error.ts';
 
 /** A partition, and the timestamp to look up in it. */
@@ -20,6 +19,13 @@ export interface FoundOffset {
   readonly leaderEpoch: number;
 }
 
+/** What to do about a leader that may have been replaced without knowing it. Default: its offsets are used. */
+export interface Confirmation {
+  /** Makes a StreamBus broker check with its controller first. Without a confirmation, the request fails. */
+  readonly wantsConfirmation?: true;
+  readonly onUnconfirmed?: () => void;
+}
+
 /**
  * Asks the leader of partitions for offsets. The offset is -1 if there is no record at or after the timestamp.
  *
@@ -31,10 +37,12 @@ export async function findOffsets(
   broker: number,
   queries: readonly OffsetQuery[],
   isolationLevel: number,
+  { wantsConfirmation, onUnconfirmed }: Confirmation = {},
 ): Promise<readonly (FoundOffset | ClientError)[]> {
   const request = {
     replicaId: -1,
     isolationLevel,
+    ...(wantsConfirmation && { wantsConfirmation }),
     timeoutMs: link.settings.requestTimeoutMs,
     topics: byTopic(queries, ({ partition, leaderEpoch, timestamp }) => ({
       partitionIndex: partition,
@@ -42,8 +50,13 @@ export async function findOffsets(
       timestamp,
     })),
   };
-  const endWatch = watchBroker(link, { broker, connectionId: 'requests', led: queries });
-  const { topics } = await link.call({ broker }, apis.listOffsets, request).finally(endWatch);
+  const isMoved = (address: string): boolean => queries.some((each) => link.view.isLedElsewhere(each, address));
+  const { topics, isUnconfirmed } = await link.call({ broker }, apis.listOffsets, request, { isMoved });
+  if (isUnconfirmed && wantsConfirmation)
+    throw new ClientError('CLIENT_UNREACHABLE', `broker ${broker} cannot confirm that it is the leader`, {
+      retriable: true,
+    });
+  if (isUnconfirmed) onUnconfirmed?.();
   return match(queries, indexPartitions(topics));
 }
 
@@ -63,8 +76,8 @@ export async function findEpochEnds(
     leaderEpoch: each.offsetEpoch,
   }));
   const request = { replicaId: -1, topics: asked.map(({ name, partitions }) => ({ topic: name, partitions })) };
-  const endWatch = watchBroker(link, { broker, connectionId: 'requests', led: queries });
-  const { topics } = await link.call({ broker }, apis.offsetForLeaderEpoch, request).finally(endWatch);
+  const isMoved = (address: string): boolean => queries.some((each) => link.view.isLedElsewhere(each, address));
+  const { topics } = await link.call({ broker }, apis.offsetForLeaderEpoch, request, { isMoved });
   const found = topics.flatMap(({ topic, partitions }) =>
     partitions.map((each) => [partitionName({ ...each, topic }), { ...each, offset: each.endOffset }] as const),
   );

@@ -54,7 +54,10 @@ export async function sendFetch(
       forgottenTopicsData: byTopic(forgotten, ({ partition }) => partition),
     };
     const limits = hasIds ? {} : { maxVersion: lastVersionWithNames };
-    const response = await link.call({ broker }, apis.fetch, request, { connectionId, ...limits });
+    const isMoved = (address: string): boolean =>
+      partitions.some((each) => each.closest === undefined && link.view.isLedElsewhere(each, address));
+    const response = await link.call({ broker }, apis.fetch, request, { connectionId, isMoved, ...limits });
+    for (const partition of partitions) partition.isUnconfirmed = response.isUnconfirmed === true;
     if (session.accept(response.errorCode, response.sessionId)) return match(items, partitions, response);
     return protocolError('cannot read records', response.errorCode);
   } catch (thrown) {

@@ -3,7 +3,7 @@ import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { deletedTopicMs } from '../../cluster/retry-deadline.ts';
 import { ClientError, noLeaderError } from '../../support/errors/client-error.ts';
 import { edges } from '../fetch/core/partition-fetch.ts';
-import { findOffsets } from '../fetch/find-positions.ts';
+import { type Confirmation, findOffsets } from '../fetch/find-positions.ts';
 
 /**
  * Finds the end offsets of partitions of a known topic.
@@ -17,11 +17,12 @@ export function findEnds(
   partitions: readonly number[],
   isolationLevel: number,
   partialAfterMs?: number,
+  confirmation?: Confirmation,
 ): Promise<Map<number, number>> {
-  return findPlaces(link, topic, partitions, { timestamp: edges.end, isolationLevel, partialAfterMs });
+  return findPlaces(link, topic, partitions, { timestamp: edges.end, isolationLevel, partialAfterMs, ...confirmation });
 }
 
-export interface PlaceQuery {
+export interface PlaceQuery extends Confirmation {
   /** Unix time in milliseconds, or one of `edges`. */
   readonly timestamp: number;
   readonly isolationLevel: number;
@@ -34,7 +35,7 @@ export async function findPlaces(
   link: ClusterLink,
   topic: string,
   partitions: readonly number[],
-  { timestamp, isolationLevel, partialAfterMs }: PlaceQuery,
+  { timestamp, isolationLevel, partialAfterMs, ...confirmation }: PlaceQuery,
 ): Promise<Map<number, number>> {
   const places = new Map<number, number>();
   const attempt = async (): Promise<void> => {
@@ -50,7 +51,7 @@ export async function findPlaces(
         const leaderEpoch = link.view.leaderOf(topic, partition)?.epoch ?? -1;
         return { topic, partition, leaderEpoch, timestamp };
       });
-      const found = await findOffsets(link, broker, queries, isolationLevel);
+      const found = await findOffsets(link, broker, queries, isolationLevel, confirmation);
       for (const [at, response] of found.entries()) {
         if (response instanceof ClientError) failure = response;
         else places.set(group[at] ?? 0, response.offset);

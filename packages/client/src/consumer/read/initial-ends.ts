@@ -12,6 +12,8 @@ const recheckTimeoutMs = 5000;
  * because it might never be reached otherwise. It never moves up.
  */
 export class InitialEnds {
+  /** False if a leader may have been replaced, so that its partition may have had further records. */
+  areConfirmed = true;
   /** When the ends were known, in monotonic milliseconds. */
   foundAtMs = 0;
   readonly #link: ClusterLink;
@@ -37,7 +39,11 @@ export class InitialEnds {
 
   /** @throws ClientError */
   async find(partitions: readonly number[]): Promise<void> {
-    this.#ends = await findEnds(this.#link, this.#topic.name, partitions, this.#isolationLevel);
+    this.#ends = await findEnds(this.#link, this.#topic.name, partitions, this.#isolationLevel, undefined, {
+      onUnconfirmed: () => {
+        this.areConfirmed = false;
+      },
+    });
     this.foundAtMs = this.#link.ports.clock.monotonicMs();
   }
 

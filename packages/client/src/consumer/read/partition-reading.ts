@@ -43,6 +43,7 @@ export class PartitionReading implements RecordSource {
   /** Set if it reads the partitions that are added later: the metadata that it has last compared its own with. */
   #compared: { version: number; atMs: number } | undefined;
   #probes: 'none' | 'running' | 'queued' = 'none';
+  #hasProbeFailed = false;
   readonly #closed = defer<void>();
   #isClosed = false;
   #isIncomplete = false;
@@ -75,7 +76,7 @@ export class PartitionReading implements RecordSource {
     let { atMs } = this.#compared;
     for (const partition of this.#partitions.keys())
       atMs = Math.min(atMs, this.#passed.get(partition)?.atMs ?? Number.NEGATIVE_INFINITY);
-    return Math.max(atMs, this.#beganMs);
+    return this.#ends.areConfirmed ? Math.max(atMs, this.#beganMs) : atMs;
   }
 
   /** With a listener: between which times of the monotonic clock the last delivered record was committed. */
@@ -96,9 +97,13 @@ export class PartitionReading implements RecordSource {
       return;
     }
     this.#probes = 'running';
+    // While probes keep failing, fetches have to report the ends.
+    for (const source of this.#partitions.values()) source.awaitsProbe = !this.#hasProbeFailed;
     void this.#findCurrentEnds()
-      .catch(fallbackTo(undefined))
-      .then(() => {
+      .then(() => false, fallbackTo(true))
+      .then((hasFailed) => {
+        this.#hasProbeFailed = hasFailed;
+        for (const source of this.#partitions.values()) source.awaitsProbe = false;
         const isQueued = this.#probes === 'queued';
         this.#probes = 'none';
         this.#reader.fetcher.wake();
@@ -288,7 +293,8 @@ export class PartitionReading implements RecordSource {
     this.#addNewPartitions();
     const topic = view.topic(name);
     const indexes = topic?.partitions.map(({ index }) => index) ?? [];
-    for (const [index, offset] of await findEnds(this.#link, name, indexes, 0, probeTimeoutMs)) {
+    const ends = await findEnds(this.#link, name, indexes, 0, probeTimeoutMs, { wantsConfirmation: true });
+    for (const [index, offset] of ends) {
       const source = this.#partitions.get(index);
       const leaderEpoch = view.leaderOf(name, index)?.epoch;
       // A position that the fetcher has yet to validate may refer to other records than this end does.

@@ -133,7 +133,7 @@ export class GroupReader implements RecordTaker {
         this.#isFixingStart = !group.startsAtOldest;
       }
       this.refresh();
-      await this.#membership.run();
+      await this.#membership.run().finally(this.#options.cluster.failovers.subscribe(this.#followLeaders));
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       onFatal(toError(thrown));

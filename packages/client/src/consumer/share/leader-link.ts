@@ -1,5 +1,6 @@
 import { Backoff, delay, type SocketAddress, toError, untilAborted } from '@streambus/runtime';
 import type { BrokerConnection } from '../../connection/broker-connection.ts';
+import type { TopicPartition } from '../../records/topic-partition.ts';
 import type { Partitions } from './record-taker.ts';
 import { ShareError } from './share-error.ts';
 import type { ShareLink } from './share-link.ts';
@@ -25,6 +26,7 @@ export class LeaderLink {
   readonly #stop = new AbortController();
   readonly #backoff: Backoff;
   #partitions: Partitions = new Set();
+  readonly #everAssigned = new Set<TopicPartition>();
   #running: Promise<void> | undefined;
 
   constructor(options: LeaderLinkOptions) {
@@ -44,6 +46,7 @@ export class LeaderLink {
   /** Fetches from these partitions from now on. */
   assign(partitions: Partitions): void {
     this.#partitions = partitions;
+    for (const partition of partitions) this.#everAssigned.add(partition);
     this.session?.assign(partitions);
   }
 
@@ -80,7 +83,10 @@ export class LeaderLink {
   async #hold(): Promise<void> {
     const { address, link } = this.#options;
     const { signal } = this.#stop;
-    const connection = await link.open(address, signal);
+    // Closing the connection would cost the leases in any partition that the broker still leads.
+    const isMoved = (leader: string): boolean =>
+      [...this.#everAssigned].every((each) => link.view.isLedElsewhere(each, leader));
+    const connection = await link.open(address, signal, isMoved);
     // A session without partitions could get some later, without a confirmation.
     const isWanted = !signal.aborted && this.#partitions.size > 0;
     try {

@@ -4,6 +4,7 @@ import type { ClusterLink, Target } from '../../cluster/cluster-link.ts';
 import type { ClusterView } from '../../cluster/cluster-view.ts';
 import type { BrokerConnection } from '../../connection/broker-connection.ts';
 import type { ClientPorts } from '../../connection/ports.ts';
+import type { IsMoved } from '../../connection/watched-connection.ts';
 import { ShareError, toShareError } from './share-error.ts';
 
 /** Adapts a {@link ClusterLink} for a share group worker, converting client errors to `ShareError`. */
@@ -45,8 +46,8 @@ export class ShareLink {
   }
 
   /** Opens a dedicated connection for one session, because its fetches wait. @throws ShareError */
-  async open(address: SocketAddress, signal: AbortSignal): Promise<BrokerConnection> {
-    const connection = await this.#cluster.openConnection(address, signal).catch((thrown) => {
+  async open(address: SocketAddress, signal: AbortSignal, isMoved: IsMoved): Promise<BrokerConnection> {
+    const connection = await this.#cluster.openConnection(address, signal, isMoved).catch((thrown) => {
       throw toShareError(thrown);
     });
     this.#sessions.add(connection);

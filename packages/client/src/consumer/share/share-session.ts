@@ -125,9 +125,11 @@ export class ShareSession {
 
   /** Fetches from these partitions from now on. */
   assign(partitions: Partitions): void {
+    const hasNew = [...partitions].some((each) => !this.#partitions.has(each));
     this.#partitions = partitions;
     if (!this.#isWatching) this.poke();
-    else if (!this.#hasFetchedAll()) this.hurry();
+    // A partition that has moved here must not wait for the open fetch.
+    if (this.#isWatching ? !this.#hasFetchedAll() : hasNew && this.#isHealthy) this.hurry();
   }
 
   /** Asks for records if some are wanted, and sends acknowledgements. Those of one event loop turn share a request. */

@@ -54,7 +54,8 @@ export interface TableStatus {
   readonly isHealthy: boolean;
   /**
    * The table has every record that was acknowledged longer ago than this, in milliseconds. It is an upper bound: an
-   * idle table needs up to half of `metadataMaxAgeMs` to learn that its topic has not grown.
+   * idle table needs up to half of `metadataMaxAgeMs` to learn that its topic has not grown. It is `Infinity`
+   * while the table has been served only by a broker that is cut off from its controller.
    */
   readonly ageMs: number;
   /** The error of a request that is being retried, or the one that has ended the table. */

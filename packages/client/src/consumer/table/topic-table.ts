@@ -352,7 +352,8 @@ export class TopicTable implements LiveTable<unknown, unknown> {
 
   #reportAge(ageMs: number): void {
     const { maxAgeMs, onError } = this.#options;
-    const message = `the table ${this.#topic.name} may lack the changes of the last ${Math.round(ageMs)} ms, which is more than maxAgeMs (${this.#age.maxAgeMs}): ${this.#obstacle}`;
+    const span = Number.isFinite(ageMs) ? `the last ${Math.round(ageMs)} ms` : 'any length of time';
+    const message = `the table ${this.#topic.name} may lack the changes of ${span}, which is more than maxAgeMs (${this.#age.maxAgeMs}): ${this.#obstacle}`;
     const error = new ClientError('CLIENT_TIMEOUT', message, { cause: this.#lastError, retriable: true });
     this.#link.ports.logger.warn({ code: 'SB_TABLE_STALE', err: error }, message);
     // A program that has not set the option may take any error without a record for fatal.

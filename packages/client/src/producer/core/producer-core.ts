@@ -30,6 +30,8 @@ export interface ProducerLimits {
   readonly endsAtFailure?: boolean;
   /** Default -1. With 1, an acknowledged batch can be lost, and the next leader may not know its producer. */
   readonly acks?: -1 | 1 | undefined;
+  /** Returns text to append to the timeout error of records that have had no other error. */
+  readonly explainDelay?: (partition: TopicPartition) => string;
 }
 
 /** The final result of some records: written, not written, or unknown. */
@@ -683,9 +685,9 @@ export class ProducerCore<Receipt> {
     const isDue = (takenMs: number): boolean => nowMs >= takenMs + timeoutMs;
     // The batch stays in flight, because only its response shows how the sequence continues.
     for (const { batch } of inFlight)
-      if (isDue(batch.createdMs)) this.#rejectRecords(batch, expired(batch, timeoutMs, true), isDue);
+      if (isDue(batch.createdMs)) this.#rejectRecords(batch, expired(batch, this.#limits, true), isDue);
     for (let [batch] = waiting; batch !== undefined && isDue(batch.createdMs); [batch] = waiting) {
-      const error = expired(batch, timeoutMs, batch.isMaybeWritten);
+      const error = expired(batch, this.#limits, batch.isMaybeWritten);
       if (!this.#isTransactional && !this.#limits.endsAtFailure) this.#rejectRecords(batch, error, isDue);
       batch.hasWithdrawn = !batch.isMaybeWritten;
       if (isDue(batch.createdMs)) this.#fail(queue, waiting.shift() ?? batch, error);
@@ -728,10 +730,14 @@ function refusalError<Receipt>(batch: Batch<Receipt>, { kafkaCode, message }: Re
   return protocolError(`cannot write ${what} to ${topic}-${partition}`, kafkaCode, message);
 }
 
-function expired<Receipt>(batch: Batch<Receipt>, timeoutMs: number, isUnknown: boolean): ClientError {
+function expired<Receipt>(
+  batch: Batch<Receipt>,
+  { timeoutMs, explainDelay }: ProducerLimits,
+  isUnknown: boolean,
+): ClientError {
   const { topic, partition, lastError } = batch;
   const state = isUnknown ? 'it may have been written' : 'it was not written';
-  const reason = lastError === undefined ? '' : `: ${lastError.message}`;
+  const reason = lastError === undefined ? (explainDelay?.(batch) ?? '') : `: ${lastError.message}`;
   const message = `a record for ${topic}-${partition} has no response after ${timeoutMs} ms, and ${state}${reason}`;
   return new ClientError('CLIENT_TIMEOUT', message, {
     cause: lastError,

@@ -167,7 +167,7 @@ export class FetchCore {
     const positions = new Map<string, PositionAction & { readonly partitions: PartitionFetch[] }>();
     for (const partition of this.#partitions) {
       if (partition.isBusy) continue;
-      if (partition.retryAtMs > nowMs) {
+      if (this.#isInBackoff(partition, nowMs)) {
         wakeAtMs = Math.min(wakeAtMs, partition.retryAtMs);
         continue;
       }
@@ -233,6 +233,11 @@ export class FetchCore {
         if (response.records?.length && this.#partitions.delete(partition)) this.#partitions.add(partition);
       }
     }
+  }
+
+  /** A new leader ends the backoff. */
+  #isInBackoff({ topic, partition, retryAtMs, leaderEpoch }: PartitionFetch, nowMs: number): boolean {
+    return retryAtMs > nowMs && (this.#view.leaderOf(topic, partition)?.epoch ?? leaderEpoch) === leaderEpoch;
   }
 
   /** Frees mostly consumed response buffers, starting with the partitions that have waited longest. */
@@ -326,6 +331,7 @@ export class FetchCore {
   #checkLeaderEpoch(partition: PartitionFetch, epoch: number): void {
     if (epoch === partition.leaderEpoch) return;
     partition.leaderEpoch = epoch;
+    partition.retryAtMs = 0;
     partition.doubtsLeaderSinceMs = undefined;
     partition.closest = undefined;
     // Records that were read in the latest leader epoch need no validation.

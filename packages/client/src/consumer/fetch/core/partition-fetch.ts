@@ -75,6 +75,10 @@ export class PartitionFetch implements TopicPartition {
   doubtsLeaderSinceMs: number | undefined;
   /** Whether a request for this partition is in flight. */
   isBusy = false;
+  /** Whether the last response came from a broker that may have been replaced, so that its end proves nothing. */
+  isUnconfirmed = false;
+  /** Set while a confirmed end is requested. A leader that has just been replaced must not get ahead of that with its own. */
+  awaitsProbe = false;
   isPaused = false;
   /** Whether the application has stopped reading this partition. */
   isOver = false;
@@ -181,7 +185,8 @@ export class PartitionFetch implements TopicPartition {
   noteEnd(position: number): void {
     if (this.highWatermark < 0) return;
     const leaderEpoch = this.closest === undefined ? this.leaderEpoch : undefined;
-    this.ends.note({ offset: this.highWatermark, atMs: this.requestedAtMs, leaderEpoch }, position);
+    const end = { offset: this.highWatermark, atMs: this.requestedAtMs, leaderEpoch };
+    this.ends.note(this.isUnconfirmed || this.awaitsProbe ? undefined : end, position);
   }
 
   /** Delays the next attempt after a failed request, or while there is no leader. */

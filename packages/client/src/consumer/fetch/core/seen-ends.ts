@@ -15,8 +15,11 @@ export class SeenEnds {
   #oldest: SeenEnd | undefined;
   #newest: SeenEnd | undefined;
 
-  /** @param position - the next offset to fetch */
-  note(end: SeenEnd, position: number): void {
+  /**
+   * @param end - undefined if only the position has changed
+   * @param position - the next offset to fetch
+   */
+  note(end: SeenEnd | undefined, position: number): void {
     const known = [this.#oldest, this.#newest, end];
     this.forgetUnreached();
     for (const each of known) {
