@@ -66,8 +66,9 @@ async function createMembers() {
   ];
   await first.until(Promise.all(joining));
   /** The next coordinator, on a clock of its own. */
-  const failOver = async () => {
-    const next = createDriverFixture({}, { ...given, log: first.log.copy() });
+  const failOver = async (formerLeaseMs = 0) => {
+    const log = Object.assign(first.log.copy(), { formerLeaseMs: () => formerLeaseMs });
+    const next = createDriverFixture({}, { ...given, log });
     await next.until(next.coordinator.load(0));
     return next;
   };
@@ -109,5 +110,24 @@ it('a member has 5 s to find the next coordinator, and a full session once it ha
   await next.clock.advance(2_000);
   expect(groupsOf(next.coordinator)).toEqual(['share']);
   await next.clock.advance(38_000);
+  expect(groupsOf(next.coordinator)).toEqual(['share']);
+});
+
+it('a session outlasts one that the former coordinator renews at the end of its lease', async () => {
+  const next = await (await createMembers()).failOver(3_000);
+  await next.clock.advance(47_900);
+  expect(groupsOf(next.coordinator)).toEqual(kinds);
+  await next.clock.advance(200);
+  expect(groupsOf(next.coordinator)).toEqual([]);
+});
+
+it('a handover within that lease shortens only the sessions of silent members', async () => {
+  const { coordinator, clock, failOver } = await createMembers();
+  await clock.advance(30_000);
+  const next = await failOver(3_000);
+  const [member] = next.coordinator.shareGroups.describe('share').members;
+  await next.until(shareHeartbeat(next.coordinator, member?.memberEpoch ?? 0));
+  next.coordinator.resumeSessions(0, coordinator.memberSessions(0));
+  await next.clock.advance(16_000);
   expect(groupsOf(next.coordinator)).toEqual(['share']);
 });

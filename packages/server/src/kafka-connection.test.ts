@@ -409,3 +409,51 @@ describe('closing', () => {
     expect(bench.server.connectionCount).toBe(0);
   });
 });
+
+describe('a limit on the age of connections', () => {
+  it('closes one whose request waits, and serves a new one until it is as old', async () => {
+    await using bench = await makeBench();
+    const old = await bench.connect();
+    old.send(apis.produce, 7, 1, produce(-1));
+    await bench.clock.advance(1000);
+    bench.server.limitConnectionAge(500);
+    const young = await bench.connect();
+    young.send(apis.produce, 7, 1, produce(-1));
+    await bench.clock.advance(100);
+    expect([await old.isClosed(), await young.isClosed(), bench.calls.length]).toEqual([true, false, 2]);
+    await bench.clock.advance(500);
+    expect(await young.isClosed()).toBe(true);
+  });
+
+  it('handles the requests of an exempt API, unless they wait', async () => {
+    await using bench = await makeBench();
+    const client = await bench.connect();
+    await bench.clock.settle();
+    bench.server.limitConnectionAge(0, [apis.heartbeat.key]);
+    await bench.clock.advance(990);
+    client.send(apis.heartbeat, 3, 1, heartbeat);
+    await bench.clock.advance(50);
+    bench.calls[0]?.response.resolve({ errorCode: 0 });
+    expect([await client.responses(), await client.isClosed()]).toEqual([[1], false]);
+    client.send(apis.heartbeat, 3, 2, heartbeat);
+    await bench.clock.advance(200);
+    expect(await client.isClosed()).toBe(true);
+  });
+
+  it.each([false, true])('ends a long poll, and closes at the next request unless lifted: %s', async (isLifted) => {
+    const poll: Handler<typeof apis.listGroups> = {
+      api: apis.listGroups,
+      handle: (_, { onHurry }) => new Promise((resolve) => onHurry(() => resolve({ errorCode: 0, groups: [] }))),
+    };
+    await using bench = await makeBench({}, [poll as Handler]);
+    const client = await bench.connect();
+    client.send(apis.listGroups, 0, 1, {});
+    await bench.clock.settle();
+    bench.server.limitConnectionAge(0);
+    await bench.clock.advance(1000);
+    expect([await client.responses(), await client.isClosed()]).toEqual([[1], false]);
+    if (isLifted) bench.server.limitConnectionAge();
+    client.send(apis.heartbeat, 3, 2, heartbeat);
+    expect([await client.isClosed(), bench.calls.length]).toEqual(isLifted ? [false, 1] : [true, 0]);
+  });
+});

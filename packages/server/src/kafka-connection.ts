@@ -15,7 +15,7 @@ import type { ConnectionOptions, IdentifiedConnection, SharedDependencies } from
 import { RequestError } from './errors.ts';
 import { explainForeignProtocol } from './foreign-protocol.ts';
 import { HandedConnection, isHttpRequest } from './http-client.ts';
-import { RequestPipeline } from './request-pipeline.ts';
+import { apiKeyOf, RequestPipeline } from './request-pipeline.ts';
 import type { RequestRouter } from './request-router.ts';
 import type { ConnectionRefusal } from './server-metrics.ts';
 
@@ -48,7 +48,8 @@ export class KafkaConnection implements BufferHolder {
   #http: { readonly connection: HandedConnection; readonly finish: () => void } | undefined;
   /** The server has closed it; responses in progress are only awaited. */
   #refused = false;
-  #isExpired = false;
+  /** See {@link expire}. */
+  #expiry: { readonly exemptKeys: readonly number[]; hadPeriod: boolean } | undefined;
 
   constructor(
     { connection, principal }: IdentifiedConnection,
@@ -133,17 +134,22 @@ export class KafkaConnection implements BufferHolder {
   }
 
   /**
-   * Called periodically while the server limits the age of connections. Open requests get one period to finish. An idle
+   * Called periodically once the connection is beyond the server's age limit. Open requests get one period to finish. An idle
    * connection is closed by its next request, because clients reconnect to the same server unless a request fails.
+   *
+   * @param exemptKeys - APIs whose requests are still handled
    */
-  setExpired(isExpired: boolean): void {
-    const wasExpired = this.#isExpired;
-    this.#isExpired = isExpired;
-    if (!isExpired) return;
-    if (!wasExpired) {
+  expire(exemptKeys: readonly number[]): void {
+    const hadPeriod = this.#expiry?.hadPeriod === true;
+    this.#expiry = { exemptKeys, hadPeriod: true };
+    if (!hadPeriod) {
       if (this.#http === undefined) this.#pipeline.endLongPolls();
       else this.#http.finish();
     } else if (this.queuedBytes === 0 && (this.#http !== undefined || this.#pipeline.hasOpenRequests)) this.destroy();
+  }
+
+  cancelExpiry(): void {
+    this.#expiry = undefined;
   }
 
   /** Closes at once, and counts the reason. */
@@ -193,8 +199,15 @@ export class KafkaConnection implements BufferHolder {
     }
     if (frames.length === 0 || this.#refused) return;
     this.#speaksKafka = true;
-    if (this.#isExpired) this.#pipeline.drain();
-    else this.#pipeline.enqueue(frames);
+    const expiry = this.#expiry;
+    if (expiry !== undefined) {
+      if (!frames.every((frame) => expiry.exemptKeys.includes(apiKeyOf(frame)))) {
+        this.#pipeline.drain();
+        return;
+      }
+      expiry.hadPeriod &&= this.#pipeline.hasOpenRequests;
+    }
+    this.#pipeline.enqueue(frames);
   }
 
   /** @returns false for a client that speaks Kafka's protocol */

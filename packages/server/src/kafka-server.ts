@@ -54,6 +54,11 @@ const isIdentified: Rule = [
   '{ connection, principal }',
 ];
 
+const isApiKeys: Rule = [
+  (value) => Array.isArray(value) && value.every((key) => Number.isInteger(key) && key >= 0),
+  'an array of API keys',
+];
+
 /** Interval of the search for idle connections. */
 const idleCheckIntervalMs = 10_000;
 
@@ -136,6 +141,7 @@ export class KafkaServer {
   readonly #listeners: Listener[] = [];
   #idleTimer: Timer | undefined;
   #maxAgeMs = Number.POSITIVE_INFINITY;
+  #exemptKeys: readonly number[] = [];
   #ageTimer: Timer | undefined;
   #onEmpty: (() => void) | undefined;
   #stopping = false;
@@ -266,9 +272,12 @@ export class KafkaServer {
    * not handled. Connections from {@link serve} are exempt.
    *
    * @param maxAgeMs - default: no limit
+   * @param exemptKeys - the keys of APIs whose requests close a connection only if they have to wait
    */
-  limitConnectionAge(maxAgeMs?: number): void {
+  limitConnectionAge(maxAgeMs?: number, exemptKeys: readonly number[] = []): void {
     checkArgument('maxAgeMs', maxAgeMs, is.optional(is.number(0, Number.MAX_SAFE_INTEGER)));
+    checkArgument('exemptKeys', exemptKeys, isApiKeys);
+    this.#exemptKeys = exemptKeys;
     this.#maxAgeMs = maxAgeMs ?? Number.POSITIVE_INFINITY;
     if (this.#ageTimer === undefined || maxAgeMs === undefined) this.#checkAges();
   }
@@ -279,7 +288,10 @@ export class KafkaServer {
     const continues = Number.isFinite(this.#maxAgeMs) && !this.#stopping;
     this.#ageTimer = continues ? clock.setTimer(ageCheckIntervalMs, () => this.#checkAges()) : undefined;
     const oldestMs = clock.monotonicMs() - this.#maxAgeMs;
-    for (const [connection, acceptedMs] of this.#acceptedMs) connection.setExpired(acceptedMs <= oldestMs);
+    for (const [connection, acceptedMs] of this.#acceptedMs) {
+      if (acceptedMs <= oldestMs) connection.expire(this.#exemptKeys);
+      else connection.cancelExpiry();
+    }
   }
 
   #accept(socket: Connection, options: ConnectionOptions): void {

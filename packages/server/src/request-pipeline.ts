@@ -394,7 +394,7 @@ export class RequestPipeline {
   }
 }
 
-function apiKeyOf(frame: Uint8Array): number {
+export function apiKeyOf(frame: Uint8Array): number {
   return ((frame[0] ?? 0) << 8) | (frame[1] ?? 0);
 }
 

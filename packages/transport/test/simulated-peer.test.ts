@@ -1,5 +1,6 @@
 import { bytesCodec, defineChannel, type TransportOptions } from '@streambus/transport';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { peerDownReasons } from '../src/api/reasons.ts';
 import { dialRaw, helloOf, listenRaw, type RawConnection } from './support/raw-node.ts';
 import {
   addressOf,
@@ -248,6 +249,18 @@ describe('events about an absent peer', () => {
     world.heal();
     await world.clock.advance(1000);
     expect([one.takeTold(), two.takeTold()]).toEqual([['up 2 100'], ['up 1 100']]);
+  });
+
+  it('a peer that can only receive learns that it was silent', async () => {
+    const accepted: RawConnection[] = [];
+    const listener = await listenRaw(world.between(1, 2), 2, (raw) => {
+      accepted.push(raw);
+      raw.sayHello(helloOf(2, 1));
+    });
+    await startNode(1);
+    await world.clock.advance(quickOptions.idleTimeoutMs + 100);
+    expect(Object.values(accepted[0]?.frames.at(-1) ?? {})).toEqual(['goodbye', peerDownReasons.indexOf('silent') + 1]);
+    await listener.close();
   });
 
   it('reset by the network: up again immediately', async () => {

@@ -25,7 +25,7 @@ export interface MemoryOffsetsLogOptions {
 }
 
 /** An {@link OffsetsLog} in memory, for tests and for brokers without storage. */
-export interface MemoryOffsetsLog extends Required<Omit<OffsetsLog, 'partitionCount' | 'isLeader'>> {
+export interface MemoryOffsetsLog extends Required<Omit<OffsetsLog, 'partitionCount' | 'isLeader' | 'formerLeaseMs'>> {
   /** The content of a partition, oldest first. */
   batches(partition: number): readonly MemoryOffsetsBatch[];
   /** The size of a partition. */

@@ -66,6 +66,16 @@ describe('requests between brokers', () => {
     expect(decode(await first)).toBe('1 asked slow');
   });
 
+  it('fail with an unknown outcome when the peer stops waiting for their handlers', async () => {
+    const pair = new Pair();
+    const started = Promise.withResolvers<void>();
+    pair.two.serve(() => new Promise(() => started.resolve()));
+    const call = pair.one.call(2, encode('a'), never);
+    await started.promise;
+    pair.two.failOpenRequests();
+    await expect(call).rejects.toMatchObject({ code: 'BROKER_PEER_UNREACHABLE', outcome: 'unknown' });
+  });
+
   it('fail when the peer reports an error or is not connected', async () => {
     const pair = new Pair();
     await expect(pair.one.call(2, encode('a'), never)).rejects.toMatchObject({ code: 'BROKER_PEER_UNREACHABLE' });

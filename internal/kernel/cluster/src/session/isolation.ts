@@ -1,4 +1,5 @@
-import type { PeerRpc } from '@streambus/broker-api';
+import { describeHealth, describeKnownBrokers, type PeerRpc } from '@streambus/broker-api';
+import { apis } from '@streambus/kafka';
 import type { RaftNode } from '@streambus/raft-node';
 import type { Clock, Logger, Timer } from '@streambus/runtime';
 import type { KafkaServer } from '@streambus/server';
@@ -21,6 +22,16 @@ const checkIntervalMs = 100;
  * connections to ask another broker. It grows, because clients that keep returning have found no other broker.
  */
 const connectionAgeMs = { least: 300, most: 3_000 };
+
+/**
+ * Requests that get a response on a connection of any age: those that explain the fault, and those that a coordinator
+ * without a lease refuses. kafkajs looks for another coordinator after that refusal, but not after a closed connection.
+ */
+const exemptKeys = [
+  ...[describeHealth, describeKnownBrokers],
+  ...[apis.joinGroup, apis.syncGroup, apis.heartbeat, apis.leaveGroup, apis.offsetCommit, apis.offsetFetch],
+  ...[apis.addPartitionsToTxn, apis.addOffsetsToTxn, apis.txnOffsetCommit, apis.endTxn],
+].map(({ key }) => key);
 
 export interface IsolationDependencies {
   readonly node: Pick<RaftNode, 'status'>;
@@ -93,7 +104,8 @@ export class Isolation {
     this.#enter('isolated');
     this.#isolatedSinceMs ??= clock.monotonicMs();
     const { least, most } = connectionAgeMs;
-    server.limitConnectionAge(Math.min(most, Math.max(least, (clock.monotonicMs() - this.#isolatedSinceMs) / 2)));
+    const isolatedMs = clock.monotonicMs() - this.#isolatedSinceMs;
+    server.limitConnectionAge(Math.min(most, Math.max(least, isolatedMs / 2)), exemptKeys);
     // Brokers that still reach this one wait here on behalf of their own clients.
     if (controller === 'beyond-reach') peers.failOpenRequests();
   }

@@ -1,4 +1,4 @@
-import { encodeEmptyBatch, encodeRecordBatch, type FetchRequest } from '@streambus/kafka';
+import { encodeEmptyBatch, encodeRecordBatch, errorName, type FetchRequest } from '@streambus/kafka';
 import type { Partition } from '@streambus/replication';
 import { createManualClock } from '@streambus/runtime/testing';
 import { openAuthorizer } from '@streambus/security';
@@ -168,4 +168,30 @@ it('sends the empty batch of a gap only when the long poll ends', async () => {
   await expect.poll(() => listeners.size).toBe(1);
   await clock.advance(500);
   expect(await response).toMatchObject({ responses: [{ partitions: [{ records: [batch] }] }] });
+});
+
+it.each([true, false])('reports isUnconfirmed: %s', async (isUnconfirmed) => {
+  const { partition } = createReads(() => {});
+  const isolation = { state: 'unconfirmed', isUnconfirmed } as const;
+  const response = await fetchOf(partition, 1, new AbortController().signal, { isolation }, { maxWaitMs: 0 });
+  expect(response).toMatchObject({ isUnconfirmed });
+});
+
+it.each([
+  ['in sync', 'NONE', [1, 2], 0, undefined],
+  ['out of sync, with records to read', 'NONE', [2], 5, undefined],
+  ['out of sync, at its end', 'NOT_LEADER_OR_FOLLOWER', [2], 0, undefined],
+  ['demoted', 'NOT_LEADER_OR_FOLLOWER', [1, 2], 5, { stage: 'demoted' }],
+])('a follower that is %s responds with %s', async (_, error, isr, highWatermark, demotion) => {
+  const partition = { ...createReads(() => {}).partition, highWatermark };
+  const topics = new Map([['orders', { partitions: [{ leader: 2, isr }] }]]);
+  const services = {
+    config: { nodeId: 1, fetchMaxBytes: 1000, replicaSelectorClass: 'LeaderSelector' },
+    store: { state: { topics, brokers: new Map([[1, { demotion }]]) } },
+    partitions: { lookup: () => ({ kind: 'following', partition }) },
+  };
+  const response = await fetchOf(partition as Partition, 1, new AbortController().signal, services as never, {
+    maxWaitMs: 0,
+  });
+  expect(errorName(response?.responses[0]?.partitions[0]?.errorCode ?? -1)).toBe(error);
 });

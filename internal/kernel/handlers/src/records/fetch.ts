@@ -349,10 +349,26 @@ function find(services: Services, { name, topicId, request }: FetchedPartition):
   // The name that this session reads belongs to another topic now.
   if (topic !== undefined && topicId !== undefined && topic.topicId !== topicId) return 'INCONSISTENT_TOPIC_ID';
   const lookup = services.partitions.lookup(name, request.partition);
-  // Without a leader, a consumer would mistake the end of this replica for the end of the partition.
-  const hasLeader = topic?.partitions[request.partition]?.leader !== undefined;
-  if (lookup.kind === 'leading' || (lookup.kind === 'following' && hasLeader)) return lookup.partition;
+  if (lookup.kind === 'leading') return lookup.partition;
+  if (lookup.kind === 'following' && mayServeAsFollower(services, name, request, lookup.partition))
+    return lookup.partition;
   return lookupError(services, lookup, name, request.partition);
+}
+
+/** A consumer that sends no leader epoch, such as kafkajs, stays with a former leader for as long as that serves it. */
+function mayServeAsFollower(
+  { store, config }: Services,
+  topic: string,
+  request: PartitionRequest,
+  replica: Partition,
+): boolean {
+  const { topics, brokers } = store.state;
+  const partition = topics.get(topic)?.partitions[request.partition];
+  if (brokers.get(config.nodeId)?.demotion?.stage === 'demoted') return false;
+  // Without a leader or out of sync, a consumer would mistake the end of this replica for the end of the partition.
+  if (partition?.leader === undefined) return false;
+  const isAtEnd = request.fetchOffset === replica.highWatermark || request.fetchOffset === replica.lastStableOffset;
+  return !isAtEnd || partition.isr.includes(config.nodeId);
 }
 
 type Found = Exclude<PartitionFetchAnswer, { kind: 'refused' }>;

@@ -47,3 +47,32 @@ describe('ListOffsets right after an election', () => {
     expect(await ask(7, 100)).toBe('NONE');
   });
 });
+
+it.each([
+  { state: 'confirmed', wantsConfirmation: false, hasController: false, isUnconfirmed: false, leaderEpoch: 3 },
+  { state: 'confirmed', wantsConfirmation: true, hasController: true, isUnconfirmed: false, leaderEpoch: 4 },
+  { state: 'confirmed', wantsConfirmation: true, hasController: false, isUnconfirmed: true, leaderEpoch: 3 },
+  { state: 'isolated', wantsConfirmation: false, hasController: false, isUnconfirmed: true, leaderEpoch: 3 },
+  { state: 'no-majority', wantsConfirmation: true, hasController: false, isUnconfirmed: false, leaderEpoch: 3 },
+])('confirms the end of a log: %j', async ({ state, wantsConfirmation, hasController, isUnconfirmed, leaderEpoch }) => {
+  const partition = { leaderEpoch: 3, latestOffset: 10 };
+  const read = async () => {
+    if (!hasController) throw new Error('no controller');
+    return Object.assign(partition, { leaderEpoch: 4 });
+  };
+  const handler = listOffsetsHandler({
+    clock: createManualClock(),
+    authorizer: openAuthorizer,
+    isolation: { state, isUnconfirmed: state === 'isolated' },
+    store: { read },
+    stopping: new AbortController().signal,
+    partitions: { lookup: () => ({ kind: 'leading', partition }), opened: async () => {} },
+  } as unknown as BrokerServices);
+  const partitions = [{ partitionIndex: 0, currentLeaderEpoch: -1, timestamp: -1, maxNumOffsets: 1 }];
+  const topics = [{ name: 'orders', partitions }];
+  const request = { replicaId: -1, isolationLevel: 0, timeoutMs: 0, topics, wantsConfirmation };
+  expect(await handler.handle(request, { apiVersion: 7 } as RequestContext)).toMatchObject({
+    isUnconfirmed,
+    topics: [{ partitions: [{ offset: 10, leaderEpoch }] }],
+  });
+});

@@ -23,8 +23,11 @@ export function preferredReplica(
     endOffset,
     logStartOffset,
     rack: brokers.get(brokerId)?.rack,
-    // A broker that is shutting down would only send the consumer back.
-    isInSync: registration.isr.includes(brokerId) && brokers.get(brokerId)?.status === 'active',
+    // A broker that is shutting down or demoted would only send the consumer back.
+    isInSync:
+      registration.isr.includes(brokerId) &&
+      brokers.get(brokerId)?.status === 'active' &&
+      brokers.get(brokerId)?.demotion === undefined,
   }));
   return chooseReadReplica({ rack, fetchOffset, leaderRack: brokers.get(config.nodeId)?.rack }, candidates);
 }

@@ -25,6 +25,7 @@ import { openAuthorizer } from '@streambus/security';
 import type { Handler, RequestContext } from '@streambus/server';
 import { createTopicMeters, type TopicMeters } from '../../src/services/topic-meters.ts';
 import { shareFetchHandlers } from '../../src/share-fetch/share-handlers.ts';
+import type { SharedPartition } from '../../src/share-fetch/shared-partition.ts';
 
 export const topicId = '00000000-0000-4000-8000-000000000001';
 export const groupId = 'workers';
@@ -60,6 +61,9 @@ export class World {
   lateReads = 0;
   leader = 0;
   leaderEpoch = 1;
+  /** Serves the partition in place of the share group's state. */
+  queue: SharedPartition | undefined;
+  readonly isolation = { state: 'confirmed' };
 
   constructor(seed: number, brokers: number, settings: Partial<GroupSettings['share']> = {}) {
     this.random = createSeededRandom(seed);
@@ -155,7 +159,7 @@ export class World {
     const partition = this.#partition(broker);
     const lookup = () => (this.leader === broker ? { kind: 'leading', partition } : { kind: 'notLeading' });
     const state = {
-      topics: new Map(),
+      topics: new Map([['orders', { partitions: [] }]]),
       brokers: new Map(),
       featureLevels: new Map([['streambus.metadata', 6]]),
       topicNamesById: new Map([[topicId, 'orders']]),
@@ -173,6 +177,8 @@ export class World {
       },
       store: { state, read: async () => state },
       partitions: { lookup },
+      shareHooks: { find: () => this.queue },
+      isolation: this.isolation,
       meters: this.meters,
       stopping: new AbortController().signal,
       shareState: this.store,

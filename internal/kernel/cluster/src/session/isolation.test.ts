@@ -1,0 +1,87 @@
+import { apis } from '@streambus/kafka';
+import { silentLogger } from '@streambus/runtime';
+import { createManualClock } from '@streambus/runtime/testing';
+import { expect, it, vi } from 'vitest';
+import { Isolation } from './isolation.ts';
+
+interface View {
+  voters?: number[];
+  leader?: number;
+  connected?: number[];
+  exited?: number[];
+  /** The controller that the connected brokers report. */
+  theirs?: number;
+  areMute?: boolean;
+}
+
+/** Broker 1, whose lease has just ended. */
+function start(view: View) {
+  const clock = createManualClock();
+  const contact = { isLost: true, remainingMs: 0 };
+  const limitConnectionAge = vi.fn();
+  const failOpenRequests = vi.fn();
+  const report = { controllerId: view.theirs, lastContactMs: new Map() };
+  const isolation = new Isolation({
+    node: {
+      status: () => ({ nodeId: 1, leader: view.leader ?? 0, members: { voters: view.voters ?? [1, 2, 3] } }) as never,
+    },
+    contact,
+    contacts: {
+      isConnected: (id) => view.connected?.includes(id) === true,
+      exited: () => view.exited ?? [],
+      survey: async () => new Map(view.areMute ? [] : view.connected?.map((id) => [id, report])),
+    },
+    server: { limitConnectionAge },
+    peers: { failOpenRequests },
+    clock,
+    logger: silentLogger,
+  });
+  return { view, clock, contact, isolation, limitConnectionAge, failOpenRequests };
+}
+
+it.each<[string, string, View]>([
+  ['isolated', 'it reaches no peer', {}],
+  ['isolated', 'only its peer reaches the controller', { connected: [2], theirs: 3 }],
+  ['isolated', 'it is in the smaller part of five voters', { voters: [1, 2, 3, 4, 5], connected: [2] }],
+  ['isolated', 'it is a learner that has lost the only voter', { voters: [2], leader: 2 }],
+  ['unconfirmed', 'the controller is only slow', { leader: 2, connected: [2] }],
+  ['unconfirmed', 'its peers do not report', { connected: [2, 3], areMute: true }],
+  ['unconfirmed', 'it has yet to learn of a connected controller', { connected: [2, 3], theirs: 2 }],
+  ['no-majority', 'one of its two lost peers has exited', { exited: [2] }],
+  ['no-majority', 'its peers have no controller either', { connected: [2, 3] }],
+])('a broker without a lease is %s if %s', async (state, _, view) => {
+  const { clock, isolation, limitConnectionAge, failOpenRequests } = start(view);
+  await clock.advance(200);
+  expect([isolation.state, isolation.isUnconfirmed]).toEqual([state, state !== 'no-majority']);
+  expect(limitConnectionAge.mock.calls.length > 0).toBe(state === 'isolated');
+  expect(failOpenRequests.mock.calls.length > 0).toBe(view.theirs === 3);
+});
+
+it('closes connections ever more rarely, and stops with a new lease', async () => {
+  const { clock, contact, isolation, limitConnectionAge } = start({});
+  await clock.advance(100);
+  expect(limitConnectionAge).toHaveBeenLastCalledWith(300, expect.arrayContaining([apis.heartbeat.key]));
+  await clock.advance(10_000);
+  expect(limitConnectionAge).toHaveBeenLastCalledWith(3000, expect.not.arrayContaining([apis.metadata.key]));
+  contact.isLost = false;
+  expect([isolation.state, isolation.isUnconfirmed]).toEqual(['confirmed', false]);
+  await clock.advance(100);
+  expect(limitConnectionAge).toHaveBeenLastCalledWith(undefined);
+  isolation.stop();
+  expect(clock.pendingTimers).toBe(0);
+});
+
+it('closes nothing if the broker reconnects at once, as after a pause', async () => {
+  const { view, clock, limitConnectionAge } = start({});
+  Object.assign(view, { leader: 2, connected: [2, 3] });
+  await clock.advance(1000);
+  expect(limitConnectionAge).not.toHaveBeenCalled();
+});
+
+it('stays unconfirmed if the majority is lost after it has continued alone', async () => {
+  const { view, clock, isolation } = start({});
+  await clock.advance(1000);
+  view.exited = [2, 3];
+  await clock.advance(1000);
+  expect(isolation.state).toBe('unconfirmed');
+});
