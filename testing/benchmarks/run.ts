@@ -19,6 +19,7 @@ const benchmarks: Readonly<Record<string, () => Promise<unknown>>> = {
   release: () => import('./release/bench.ts'),
   scale: () => import('./scale/bench.ts'),
   schemas: () => import('./schemas/bench.ts'),
+  'sick-broker': () => import('./sick-broker/bench.ts'),
   'small-requests': () => import('./small-requests/bench.ts'),
   store: () => import('./store/bench.ts'),
   sustained: () => import('./sustained/bench.ts'),

@@ -2,25 +2,33 @@ import { readFile, statfs, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { runProgram } from '@streambus-testing/harness';
 
-/** A disk of this machine that allows few writes per second, as those of cloud machines. */
-export interface SlowDisk extends AsyncDisposable {
+/** A disk in a file: a loop device with ext4. */
+export interface LoopDisk extends AsyncDisposable {
   /** A directory on it. */
   readonly path: string;
+  /** Needs the `blkio` controller of cgroups version 1. @param perSecond - 0 removes the limit */
+  limitWrites(perSecond: number): Promise<void>;
 }
 
-const imageBytes = 24 * 2 ** 30;
+const slowDiskBytes = 24 * 2 ** 30;
 /** The limit of the root group is the only one that holds for the file system's own thread too, which writes its journal. */
 const limitFile = '/sys/fs/cgroup/blkio/blkio.throttle.write_iops_device';
 
-/**
- * Makes a disk in a file: a loop device with ext4, whose writes the system limits. Each sync takes about two of them. Needs Linux, root and the `blkio`
- * controller of cgroups version 1.
- */
-export async function createSlowDisk(directory: string, writesPerSecond: number): Promise<SlowDisk> {
+/** Makes a disk that allows few writes per second, as those of cloud machines. Each sync takes about two of them. */
+export async function createSlowDisk(directory: string, writesPerSecond: number): Promise<LoopDisk> {
   await readFile(limitFile).catch((cause: unknown) => {
     const message = `there is no ${limitFile}: set TMPDIR to a directory on a disk that is slow`;
     throw new Error(message, { cause });
   });
+  await using steps = new AsyncDisposableStack();
+  const disk = steps.use(await createDisk(directory, slowDiskBytes));
+  await disk.limitWrites(writesPerSecond);
+  steps.move();
+  return disk;
+}
+
+/** Needs Linux and root. */
+export async function createDisk(directory: string, imageBytes: number): Promise<LoopDisk> {
   const image = join(directory, 'disk.img');
   const path = join(directory, 'disk');
   const { bavail, bsize } = await statfs(directory);
@@ -34,10 +42,14 @@ export async function createSlowDisk(directory: string, writesPerSecond: number)
   await run('mount', device, path);
   steps.defer(async () => void (await run('umount', path)));
   const numbers = await run('lsblk', '--noheadings', '--nodeps', '--output', 'MAJ:MIN', device);
-  await writeFile(limitFile, `${numbers} ${writesPerSecond}`);
-  steps.defer(() => writeFile(limitFile, `${numbers} 0`));
+  let limit = 0;
+  const limitWrites = async (perSecond: number): Promise<void> => {
+    if (perSecond !== limit) await writeFile(limitFile, `${numbers} ${perSecond}`);
+    limit = perSecond;
+  };
+  steps.defer(() => limitWrites(0));
   const owned = steps.move();
-  return { path, [Symbol.asyncDispose]: () => owned.disposeAsync() };
+  return { path, limitWrites, [Symbol.asyncDispose]: () => owned.disposeAsync() };
 }
 
 async function run(command: string, ...parameters: readonly string[]): Promise<string> {

@@ -25,12 +25,16 @@ export function findBinary(checkout: string): string {
   throw new OptionError(`--checkout has "${checkout}"; allowed: a directory with [apps/broker/]bin/streambus.js`);
 }
 
+/** Kafka's own defaults. */
+export const kafkaJavaOptions: readonly string[] = ['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'];
+
 /** Starts an Apache Kafka cluster that ends with `stack`. @throws MissingError */
 export async function startKafka(stack: AsyncDisposableStack, options: ApacheKafkaOptions): Promise<Contender> {
-  // These are Kafka's own defaults. The session timeout lets its brokers be suspended while others are measured.
-  const javaOptions = ['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'];
+  // The session timeout lets its brokers be suspended while others are measured.
   const settings = { 'broker.session.timeout.ms': 600_000, ...options.settings };
-  const { bootstrap, pids } = stack.use(await startApacheKafka({ ...options, javaOptions, settings }));
+  const { bootstrap, pids } = stack.use(
+    await startApacheKafka({ ...options, javaOptions: kafkaJavaOptions, settings }),
+  );
   return { name: 'kafka', bootstrap, pids };
 }
 

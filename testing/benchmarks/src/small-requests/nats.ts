@@ -1,11 +1,8 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { AckPolicy, type ClusterInfo, jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
+import { untilReady } from '../until-ready.ts';
 import { type NatsServers, startNatsServers } from './nats-servers.ts';
 import type { ReplicatedSystem, Topic } from './replicated-system.ts';
-
-const readyTimeoutMs = 60_000;
-const retryDelayMs = 200;
 
 /** Starts three servers of NATS JetStream. A stream has no partitions. */
 export async function startNats(binary: string, directory: string): Promise<ReplicatedSystem> {
@@ -47,17 +44,4 @@ async function createStream({ addresses }: NatsServers, name: string): Promise<T
     },
     [Symbol.asyncDispose]: () => stack.disposeAsync(),
   };
-}
-
-/** Calls fail until the servers listen, have found each other and have elected a leader. */
-async function untilReady<Result>(call: () => Promise<Result>): Promise<Result> {
-  const deadline = performance.now() + readyTimeoutMs;
-  for (;;) {
-    try {
-      return await call();
-    } catch (thrown) {
-      if (thrown instanceof TypeError || performance.now() > deadline) throw thrown;
-      await sleep(retryDelayMs);
-    }
-  }
 }

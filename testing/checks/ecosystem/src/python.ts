@@ -1,4 +1,5 @@
 import { readdir, readFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cached, fetchBy, MissingError } from '@streambus-testing/harness';
 import type { ClientCommand } from './client-program.ts';
@@ -8,10 +9,10 @@ const programs = fileURLToPath(new URL('../programs/python', import.meta.url));
 /** Directories of packages, by the file that names them. */
 const packages = new Map<string, Promise<string>>();
 
-/** How a program of `programs/python` is run, with the packages that a file there names. @throws MissingError */
+/** How a program of `programs/python`, or at an absolute path, is run, with the packages that a file there names. @throws MissingError */
 export async function pythonCommand(program: string, requirements: string): Promise<ClientCommand> {
   const environment = { PYTHONPATH: await packagesOf(requirements), PYTHONDONTWRITEBYTECODE: '1' };
-  return { command: 'python3', parameters: [`${programs}/${program}`], environment };
+  return { command: 'python3', parameters: [resolve(programs, program)], environment };
 }
 
 /** The newest librdkafka as a shared library, which programs can load in place of the system's. @throws MissingError */

@@ -1,0 +1,133 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { hasProgram, makeTemporaryDirectory, ownBinary, runOrThrow } from '@streambus-testing/harness';
+import { noNamespaces } from '@streambus-testing/namespaces';
+import { findBinary } from '../src/cluster/start.ts';
+import { printMachine } from '../src/machine.ts';
+import { OptionError, readNumber, readParts } from '../src/options.ts';
+import { listDemotions, startCluster } from '../src/sick-broker/brokers.ts';
+import {
+  type Client,
+  canUse,
+  clientNames,
+  defaultClients,
+  startClient,
+  tunedSettings,
+} from '../src/sick-broker/clients.ts';
+import { type IncidentName, incidents } from '../src/sick-broker/incidents.ts';
+import { Machines } from '../src/sick-broker/machines.ts';
+import {
+  type Bench,
+  chooseTarget,
+  measureFullLoad,
+  measureIncident,
+  type VictimKind,
+  victims,
+  waitUntilHealthy,
+} from '../src/sick-broker/measure.ts';
+import { type System, systems } from '../src/sick-broker/plan.ts';
+import { buildNats } from '../src/small-requests/nats-servers.ts';
+
+/** What clients notice while one of three brokers is down, slow, silent or cut off. */
+const { values } = parseArgs({
+  options: {
+    systems: { type: 'string' },
+    incidents: { type: 'string' },
+    victims: { type: 'string' },
+    clients: { type: 'string', default: defaultClients.join() },
+    seconds: { type: 'string', default: '20' },
+    'warm-up': { type: 'string' },
+    return: { type: 'boolean', default: false },
+    'full-load': { type: 'string' },
+    'librdkafka-settings': { type: 'string', default: tunedSettings.librdkafka },
+    'java-settings': { type: 'string', default: tunedSettings.java },
+    checkout: { type: 'string' },
+    flag: { type: 'string', multiple: true, default: [] },
+    logs: { type: 'string' },
+  },
+});
+const names = readParts('clients', values.clients, clientNames);
+const durationMs = 1000 * readNumber('seconds', values.seconds);
+const fullLoadMinutes =
+  values['full-load'] === undefined ? undefined : readNumber('full-load', values['full-load'], 0.1);
+const warmUpSeconds = values['warm-up'] === undefined ? undefined : readNumber('warm-up', values['warm-up'], 0);
+const chosenSystems =
+  fullLoadMinutes === undefined ? readParts('systems', values.systems, systems) : (['streambus'] as const);
+const chosenVictims = readParts('victims', values.victims, victims);
+const cells = readParts('incidents', values.incidents, Object.keys(incidents) as IncidentName[]).flatMap((name) =>
+  chosenVictims.slice(0, name === 'none' ? 1 : undefined).map((victim) => ({ name, victim, durationMs })),
+);
+const unused = chosenSystems.find((system) => !names.some((name) => canUse(system, name)));
+if (unused !== undefined) throw new OptionError(`--clients has no client of ${unused}; add one, or change --systems`);
+const streambusBinary = values.checkout === undefined ? ownBinary : findBinary(values.checkout);
+if (noNamespaces !== undefined) throw new Error(noNamespaces);
+
+const interruption = new AbortController();
+for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => interruption.abort());
+await using tools = await makeTemporaryDirectory();
+const natsBinary = chosenSystems.includes('nats') ? await findNats() : '';
+
+printMachine();
+if (fullLoadMinutes === undefined) for (const system of chosenSystems) await runIncidents(system);
+else {
+  await using stack = new AsyncDisposableStack();
+  const demotions = await measureFullLoad(await startBench(stack, 'streambus', 'full-load'), fullLoadMinutes * 60_000);
+  console.log(`\n${demotions} demotions in ${fullLoadMinutes} minutes at full load`);
+  if (demotions > 0) process.exitCode = 1;
+}
+printMachine();
+
+/**
+ * Kafka keeps its cluster, which takes long to warm up. The others get a new one for each incident: StreamBus waits
+ * longer with each demotion before the broker leads again, and NATS does not move leaders back.
+ */
+async function runIncidents(system: System): Promise<void> {
+  await using outer = new AsyncDisposableStack();
+  const kept = system === 'kafka' ? await startBench(outer, system, 'all') : undefined;
+  for (const cell of cells) {
+    await using stack = new AsyncDisposableStack();
+    const bench = kept ?? (await startBench(stack, system, `${cell.name}-${cell.victim}`, cell.victim));
+    const awaitsReturn = values.return || (kept !== undefined && cell !== cells.at(-1));
+    await measureIncident(bench, { ...cell, awaitsReturn });
+  }
+}
+
+async function startBench(
+  stack: AsyncDisposableStack,
+  system: System,
+  label: string,
+  victimKind: VictimKind = 'other',
+): Promise<Bench> {
+  const { signal } = interruption;
+  const startedMs = Date.now();
+  const isFullLoad = fullLoadMinutes !== undefined;
+  const machines = await Machines.create(stack, {
+    hasOwnDisks: !isFullLoad,
+    logDirectory: values.logs && `${values.logs}/${system}-${label}`,
+  });
+  const flags = [...(isFullLoad ? ['--log-retention-check-interval-ms=5000'] : []), ...values.flag];
+  const cluster = await startCluster(stack, machines, {
+    system,
+    binary: system === 'nats' ? natsBinary : streambusBinary,
+    flags,
+  });
+  // The victim is the first address of Kafka clients. A NATS client uses only its first server, and gets a healthy one.
+  const { victim } = await chooseTarget(cluster, victimKind);
+  const others = cluster.addresses.filter((address) => address !== victim.address);
+  const addresses = system === 'nats' ? [...others, victim.address] : [victim.address, ...others];
+  const tuned = { librdkafka: values['librdkafka-settings'], java: values['java-settings'] };
+  const clients: Client[] = [];
+  for (const name of names) if (canUse(system, name)) clients.push(await startClient(cluster, name, addresses, tuned));
+  await sleep(1000 * (warmUpSeconds ?? { streambus: 10, kafka: 60, nats: 3 }[system]), undefined, { signal });
+  const bench = { cluster, clients, signal };
+  await waitUntilHealthy(bench);
+  for (const demotion of listDemotions(cluster, startedMs)) console.log(`\ndemoted during the warm-up: ${demotion}`);
+  return bench;
+}
+
+async function findNats(): Promise<string> {
+  const built = hasProgram('nats-server') ? { binary: 'nats-server' } : await buildNats(tools.path);
+  if ('skipped' in built) throw new Error(built.skipped);
+  console.log((await runOrThrow(built.binary, '--version')).trim());
+  return built.binary;
+}
