@@ -1,5 +1,8 @@
+import { delay } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
+import { encode } from './journal.ts';
 import { type Faults, inBursts, SlowCluster } from './simulation/slow-cluster.ts';
+import { peersOf, World } from './simulation/world.ts';
 
 const slowDisk = (slow: number, syncMs: number): Faults => ({ sync: (id) => (id === slow ? syncMs : 0) });
 const burstyDisk: Faults = { sync: (id, nowMs) => (id === 1 ? inBursts(nowMs) : 0) };
@@ -124,4 +127,22 @@ it.each<[string, number, Faults]>([
   await expect(remove(id)).rejects.toMatchObject({ code: 'RAFT_NODE_NO_MAJORITY' });
   await remove(3);
   expect(await cluster.work(1, 1000)).toBeLessThan(50);
+});
+
+it('a follower rejoins quickly after minutes with syncs of 500 ms', async () => {
+  await using world = new World();
+  const { clock } = world;
+  const peers = peersOf(1, 2, 3);
+  for (const id of [1, 2, 3]) await world.start(id, { peers });
+  const { node } = world.process(1);
+  await clock.until(node.readBarrier());
+  await clock.until(node.transferLeadership(1));
+  world.beforeOperation = (_, { kind }) => (kind.startsWith('sync') ? delay(clock, 500) : undefined);
+  for (let count = 0; count < 120; count++)
+    await clock.until(Promise.all([node.proposeOnce(encode('x')), delay(clock, 1000)]));
+  await world.crash(3);
+  const restarted = await world.start(3, { peers });
+  const startMs = clock.monotonicMs();
+  await clock.until(restarted.readBarrier());
+  expect(clock.monotonicMs() - startMs).toBeLessThan(2000);
 });
