@@ -3,17 +3,20 @@ import { describeHealth } from '@streambus/broker-api';
 import { apis, createFrameCutter, encodeResponse } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { formatBrokerProblems, readBrokerProblems, readHealth, toDialAddress } from './broker-problems.ts';
+import { readAcrossFailover } from './silent-brokers.ts';
 import { createTransport } from './transport.ts';
 
 /** @param closes - how many requests for its health it responds to by closing the connection */
 async function startBroker(id: number, { isSilent = false, closes = 0, controllerId = 1 } = {}) {
   const sockets: Socket[] = [];
   let requests = 0;
+  const brokers: { nodeId: number; host: string; port: number }[] = [];
+  const apiKeys = [{ apiKey: apis.metadata.key, minVersion: 0, maxVersion: 7 }];
   const respond = (key: number, version: number, correlationId: number): readonly Uint8Array[] | undefined => {
     if (key === apis.apiVersions.key)
-      return encodeResponse(apis.apiVersions, version, correlationId, { errorCode: 0, apiKeys: [] });
+      return encodeResponse(apis.apiVersions, version, correlationId, { errorCode: 0, apiKeys });
     if (key === apis.metadata.key)
-      return encodeResponse(apis.metadata, version, correlationId, { brokers: [], topics: [] });
+      return encodeResponse(apis.metadata, version, correlationId, { brokers, topics: [] });
     if (requests++ < closes) return undefined;
     return encodeResponse(describeHealth, version, correlationId, {
       errorCode: 0,
@@ -38,6 +41,8 @@ async function startBroker(id: number, { isSilent = false, closes = 0, controlle
   return {
     id,
     status: 'active',
+    brokers,
+    listed: { nodeId: id, host: '127.0.0.1', port: (server.address() as AddressInfo).port },
     address: `127.0.0.1:${(server.address() as AddressInfo).port}`,
     [Symbol.dispose]() {
       server.close();
@@ -89,6 +94,19 @@ it('a command skips a silent bootstrap broker, and repeats a read on a closed co
   using other = await startBroker(2, { closes: 1 });
   const transport = createTransport({ ...connection, bootstrapBrokers: [silent.address, other.address] }, 'cannot');
   expect(await transport.call('any', describeHealth, {})).toMatchObject({ brokerId: 2 });
+});
+
+it('a command reads again when the broker that it waits for is fenced', async () => {
+  using silent = await startBroker(1, { isSilent: true });
+  using other = await startBroker(2);
+  other.brokers.push(silent.listed, other.listed);
+  const transport = createTransport({ ...connection, bootstrapBrokers: [other.address] }, 'cannot');
+  const reports = await readAcrossFailover(transport, async ({ call }) => {
+    const { brokers } = await call('any', apis.metadata, { topics: [] });
+    other.brokers.splice(0, 2, other.listed);
+    return Promise.all(brokers.map(({ nodeId }) => call({ broker: nodeId }, describeHealth, {})));
+  });
+  expect(reports).toMatchObject([{ brokerId: 2 }]);
 });
 
 it('puts an IPv6 host in brackets', () => {

@@ -5,8 +5,9 @@ import { fallbackTo, rethrowProgrammingError } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { CliError } from '../base/errors.ts';
 import type { ClientConnection } from './client-connection.ts';
-import { contactBroker } from './first-contact.ts';
+import { contactBroker, requireBroker } from './first-contact.ts';
 import { describeFailure, openBroker } from './open-broker.ts';
+import { isRead, unlessLost } from './silent-brokers.ts';
 
 /** StreamBus's own APIs begin here. Brokers do not advertise them. */
 const firstOwnKey = 1000;
@@ -50,8 +51,17 @@ export class Endpoint {
     const connection = await this.connection();
     const failures: string[] = [];
     const rank = (address: string): number => Number(this.#failed.has(address));
-    for (const address of connection.bootstrapBrokers.toSorted((one, other) => rank(one) - rank(other))) {
-      let result = await this.#send(address, connection, api, request, limits);
+    const addresses = connection.bootstrapBrokers.toSorted((one, other) => rank(one) - rank(other));
+    for (const [index, address] of addresses.entries()) {
+      const sent = this.#send(address, connection, api, request, limits);
+      const remaining = { ...connection, bootstrapBrokers: addresses.slice(index) };
+      const isOvertaken = async () => (await requireBroker(remaining, this.what)).bootstrapBrokers[0] !== address;
+      let result = await (index < addresses.length - 1 && isRead(api, request) ? unlessLost(sent, isOvertaken) : sent);
+      if (result === undefined) {
+        this.#failed.add(address);
+        failures.push(`${address} does not respond`);
+        continue;
+      }
       // An isolated broker closes connections to send clients away, but serves a new one for a moment.
       if ('failure' in result && wasClosed(result) && isRead(api, request))
         result = await this.#send(address, connection, api, request, limits);
@@ -123,10 +133,4 @@ export class Endpoint {
 
 function wasClosed(call: FailedCall): call is FailedCall & { readonly failure: ConnectionError } {
   return call.wasOpen && call.failure instanceof ConnectionError && call.failure.problem !== 'timeout';
-}
-
-function isRead({ name }: Api, request: object): boolean {
-  return (
-    /^(Describe|List|Find|Metadata|OffsetFetch)/.test(name) || ('action' in request && request.action === 'describe')
-  );
 }

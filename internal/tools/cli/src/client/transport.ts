@@ -1,6 +1,12 @@
 import { describeKnownBrokers, manageMirrors, mirrorActions } from '@streambus/broker-api';
-import { type AdminTransport, findCoordinator, readMetadata, type Target } from '@streambus/client/admin';
-import { type Api, apis, errorCodes, errorNameOf, type MetadataResponse } from '@streambus/kafka';
+import {
+  type AdminTransport,
+  type CallLimits,
+  findCoordinator,
+  type RequestFor,
+  readMetadata,
+} from '@streambus/client/admin';
+import { type Api, apis, errorCodes, errorNameOf, type MetadataResponse, type ResponseOf } from '@streambus/kafka';
 import { delay, rethrowProgrammingError } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { formatSocketAddress } from '@streambus/settings';
@@ -10,6 +16,7 @@ import { describeError } from './client-error.ts';
 import { Endpoint } from './endpoint.ts';
 import { describeMissingPermission, type RequiredPermission, userOf } from './missing-permission.ts';
 import { openBroker } from './open-broker.ts';
+import { FencedBrokerError, isRead, unlessLost, untilFenced } from './silent-brokers.ts';
 
 /** The transport of a command. It throws a `CliError` if there is no response, or if a whole request is refused. */
 export interface CommandTransport extends AdminTransport {
@@ -37,9 +44,7 @@ export function createTransport(
   const endpoints = new Map<string, Endpoint>();
   let brokers: MetadataResponse['brokers'] = [];
 
-  const endpointOf = async (target: Target): Promise<Endpoint> => {
-    if (typeof target === 'string') return bootstrap;
-    const id = 'broker' in target ? target.broker : await findCoordinator(transport, target.coordinator, target.key);
+  const endpointOf = async (id: number): Promise<Endpoint> => {
     const find = () => brokers.find(({ nodeId }) => nodeId === id);
     if (find() === undefined) await readMetadata(transport, []);
     const broker = find();
@@ -51,24 +56,42 @@ export function createTransport(
     return endpoint;
   };
 
+  const send = async <A extends Api>(
+    endpoint: Endpoint,
+    api: A,
+    request: RequestFor<A>,
+    { isRepeatable = true, ...limits }: CallLimits = {},
+  ): Promise<ResponseOf<A>> => {
+    const reached = await endpoint.connection();
+    const ended = new AbortController();
+    const attempt = () => endpoint.call(api, request, limits);
+    try {
+      const response = await Promise.race([
+        isRepeatable ? retry(attempt) : attempt(),
+        rejectWithoutController(reached, endpoint.what, ended.signal),
+      ]);
+      if (api !== options.returnsErrorsOf) refuseError(endpoint.what, transport.user, api, request, response);
+      if (api.key === apis.metadata.key) brokers = (response as unknown as MetadataResponse).brokers;
+      return response;
+    } finally {
+      ended.abort();
+    }
+  };
+
   const transport: CommandTransport = {
     user: userOf(connection),
-    async call(target, api, request, { isRepeatable = true, ...limits } = {}) {
-      const endpoint = await endpointOf(target);
-      const reached = await endpoint.connection();
-      const ended = new AbortController();
-      const attempt = () => endpoint.call(api, request, limits);
-      try {
-        const response = await Promise.race([
-          isRepeatable ? retry(attempt) : attempt(),
-          rejectWithoutController(reached, endpoint.what, ended.signal),
-        ]);
-        if (api !== options.returnsErrorsOf) refuseError(endpoint.what, transport.user, api, request, response);
-        if (api.key === apis.metadata.key) brokers = (response as unknown as MetadataResponse).brokers;
-        return response;
-      } finally {
-        ended.abort();
-      }
+    async call(target, api, request, limits) {
+      if (typeof target === 'string') return send(bootstrap, api, request, limits);
+      const id = 'broker' in target ? target.broker : await findCoordinator(transport, target.coordinator, target.key);
+      const sent = send(await endpointOf(id), api, request, limits);
+      const bootstrapBrokers = brokers.filter(({ nodeId }) => nodeId !== id).map(formatSocketAddress);
+      if (bootstrapBrokers.length === 0 || !isRead(api, request)) return sent;
+      const response = await unlessLost(sent, (ended) => untilFenced(id, { ...connection, bootstrapBrokers }, ended));
+      if (response !== undefined) return response;
+      throw new FencedBrokerError(
+        'CLI_FAILED',
+        `${what}: broker ${id} does not respond, and other brokers have just taken over; try again`,
+      );
     },
   };
   return transport;

@@ -11,6 +11,7 @@ import { nameSome, rethrowProgrammingError, toError } from '@streambus/runtime';
 import { didYouMean } from '@streambus/settings';
 import { CliError } from '../../base/errors.ts';
 import { describeFailure, describeFailures } from '../refusals.ts';
+import { readAcrossFailover } from '../silent-brokers.ts';
 
 /** Groups by name, and the names that do not exist. */
 export interface FoundGroups {
@@ -22,7 +23,7 @@ export interface FoundGroups {
 
 /** Looks groups up. @throws CliError if one is not found and a coordinator did not respond */
 export async function findGroups(transport: AdminTransport, names: readonly string[]): Promise<FoundGroups> {
-  const { groups, errors } = await listGroups(transport);
+  const { groups, errors } = await readAcrossFailover(transport, listGroups);
   const byName = new Map(groups.map((listed) => [listed.group, listed]));
   for (const name of names.filter((each) => !byName.has(each))) {
     if (errors.size > 0) {

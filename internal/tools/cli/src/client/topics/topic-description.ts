@@ -5,7 +5,8 @@ import { nodeClock } from '@streambus/runtime/node';
 import type { ClientConnection } from '../client-connection.ts';
 import { throwFirst } from '../refusals.ts';
 import { readOwnSettings } from '../setting-plan.ts';
-import { createTransport } from '../transport.ts';
+import { readAcrossFailover } from '../silent-brokers.ts';
+import { type CommandTransport, createTransport } from '../transport.ts';
 import { unknownTopicError } from '../unknown-topic.ts';
 
 export interface TopicDescription {
@@ -44,16 +45,21 @@ const backoffMs = 200;
 /** Reads partitions, offsets and settings. A leader that fails only leaves its offsets unknown. */
 export async function describeTopic(connection: ClientConnection, topic: string): Promise<DescribedTopic> {
   for (let attempt = 1; ; attempt++) {
-    const described = await describeOnce(connection, topic);
+    const described = await readAcrossFailover(createTransport(connection, `cannot describe ${topic}`), (transport) =>
+      describeOnce(transport, connection, topic),
+    );
     const isChanging = described.refusals.some((error) => leaderChangeErrors.includes(kafkaErrorOf(error)));
     if (!isChanging || described.silentLeaders.length > 0 || attempt === attempts) return described;
     await delay(nodeClock, backoffMs);
   }
 }
 
-async function describeOnce(connection: ClientConnection, topic: string): Promise<DescribedTopic> {
+async function describeOnce(
+  transport: CommandTransport,
+  connection: ClientConnection,
+  topic: string,
+): Promise<DescribedTopic> {
   const what = `cannot describe ${topic}`;
-  const transport = createTransport(connection, what);
   const { topics, partitions, errors } = await readMetadata(transport, [topic]);
   if (kafkaErrorOf(errors.get(topic)) === 'UNKNOWN_TOPIC_OR_PARTITION')
     throw await unknownTopicError(connection, what, [topic]);

@@ -13,6 +13,7 @@ import { CliError } from '../../base/errors.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../../client/connection.ts';
 import { isGone } from '../../client/groups/found-groups.ts';
 import { describeFailures } from '../../client/refusals.ts';
+import { readAcrossFailover } from '../../client/silent-brokers.ts';
 import { createTransport } from '../../client/transport.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
@@ -41,9 +42,7 @@ export async function printGroups(
   options: ResultOptions,
   context: CliContext,
 ): Promise<void> {
-  const { groups, errors } = await listGroups(transport);
-  const active = groups.filter(({ state }) => state !== 'Empty');
-  const [described, progress] = await Promise.all([describeGroups(transport, active), readProgress(transport, groups)]);
+  const { groups, errors, described, progress } = await readAcrossFailover(transport, readGroups);
   const summaries = groups
     .map((group) => ({
       ...group,
@@ -62,6 +61,13 @@ export async function printGroups(
   const unknown = [...progress.errors.values(), ...progress.leaderErrors.values()].filter((error) => !isGone(error));
   if (unknown.length > 0)
     advise(context, `the lag of some groups is unknown: ${describeFailures(unknown)}`, 'SB_PARTIAL_RESULT');
+}
+
+async function readGroups(transport: AdminTransport) {
+  const { groups, errors } = await listGroups(transport);
+  const active = groups.filter(({ state }) => state !== 'Empty');
+  const [described, progress] = await Promise.all([describeGroups(transport, active), readProgress(transport, groups)]);
+  return { groups, errors, described, progress };
 }
 
 function formatSummaries(groups: readonly SummarizedGroup[]): string {
