@@ -125,8 +125,8 @@ export class AnyBroker {
 
   /** Sends a cheap request to one broker. @throws ClientError */
   async ping(address: SocketAddress): Promise<void> {
-    const connection = await this.#dependencies.connections.get(address, this.#bypass(address));
-    await connection.call(apis.metadata, { topics: [] });
+    const connection = await this.#dependencies.connections.get(address, this.#freeConnection(address));
+    await connection.ping();
   }
 
   /** @returns false if the response may be outdated */
@@ -162,13 +162,10 @@ export class AnyBroker {
   #freeConnection(address: SocketAddress): ConnectionId {
     const { connections, watch } = this.#dependencies;
     if (connections.opened(address, 'lookups') !== undefined) return 'lookups';
-    const isHeldUp = watch.expectsFailover || (connections.opened(address, 'requests')?.silentMs ?? 0) >= overdueMs;
-    return isHeldUp && this.hasOther(formatAddress(address)) ? this.#bypass(address) : 'requests';
-  }
-
-  /** A link that an upload may be saturating gets no further connection. A write that is only held up ends at the failover. */
-  #bypass(address: SocketAddress): ConnectionId {
-    return this.#dependencies.connections.opened(address, 'requests')?.isUploading ? 'requests' : 'lookups';
+    const shared = connections.opened(address, 'requests');
+    // A link that an upload may be saturating gets no further connection. A write that is only held up ends at the failover.
+    if (shared?.isUploading || !this.hasOther(formatAddress(address))) return 'requests';
+    return watch.expectsFailover || (shared?.silentMs ?? 0) >= overdueMs ? 'lookups' : 'requests';
   }
 
   /** All addresses, the most promising first. */

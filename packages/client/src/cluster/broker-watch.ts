@@ -7,8 +7,11 @@ export const overdueMs = 400;
 /** Metadata is polled quickly for as long as a failover takes, and slowly afterwards. */
 const poll = { quickMs: 200, slowMs: 1000 };
 const failoverMs = 6000;
-/** A long poll says nothing about its broker, which is therefore pinged when it has sent nothing for this long. */
-const pingAfterMs = 2000;
+/**
+ * A long poll says nothing about its broker, which is therefore pinged when it has sent nothing for this long. The ping
+ * is overdue after three seconds, when StreamBus fences a silent broker by default.
+ */
+const pingAfterMs = 2600;
 /** Failures of a broker belong to one outage if they are closer together than this. */
 const outageGapMs = 60_000;
 

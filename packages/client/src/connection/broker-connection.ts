@@ -261,7 +261,7 @@ export class BrokerConnection implements WatchedConnection {
     try {
       const response = await this.#client.call(api, version, body, limits.timeoutMs);
       this.#throttle.observe(response);
-      this.#isTrusted = true;
+      this.#isTrusted ||= api.key !== apis.apiVersions.key;
       if (!limits.isHedged && isUnconfirmed(response)) this.#watcher?.onFailure(this.address);
       const endedMs = clock.monotonicMs();
       if (api.key === apis.produce.key) this.#lastProducedMs = endedMs;
@@ -276,6 +276,11 @@ export class BrokerConnection implements WatchedConnection {
     } finally {
       this.#endCall(pending);
     }
+  }
+
+  /** Sends the cheapest request that there is. @throws ClientError */
+  async ping(): Promise<void> {
+    await this.call(apis.apiVersions, this.#software, { maxVersion: apiVersionsVersion });
   }
 
   close(): void {
@@ -340,11 +345,13 @@ export class BrokerConnection implements WatchedConnection {
     return new ConnectionError('CLIENT_UNREACHABLE', message, { ...options, ...details });
   }
 
+  get #software(): RequestInputOf<typeof apis.apiVersions> {
+    return { clientSoftwareName: this.#settings.softwareName ?? 'streambus-client', clientSoftwareVersion: '1' };
+  }
+
   async #learnVersions(timeoutMs: number): Promise<void> {
-    const { softwareName = 'streambus-client' } = this.#settings;
-    const names = { clientSoftwareName: softwareName, clientSoftwareVersion: '1' };
     const ask = (version: number): Promise<ResponseOf<typeof apis.apiVersions>> =>
-      this.#client.call(apis.apiVersions, version, names, timeoutMs);
+      this.#client.call(apis.apiVersions, version, this.#software, timeoutMs);
     const beganMs = this.#ports.clock.monotonicMs();
     // An older broker rejects this version with a version 0 response (KIP-511), which may fail to decode.
     const response = await ask(apiVersionsVersion).catch((thrown) => {

@@ -41,10 +41,15 @@ async function startIdle(world: World, way: Way, names: readonly string[], oldPe
 }
 
 describe.each(ways)('an idle worker of %s', (way) => {
-  it('sends four fetches a minute, beside its heartbeats and metadata requests', async () => {
+  it('sends four fetches a minute, beside its heartbeats, pings and metadata requests', async () => {
     await using world = await createWorld(1);
     using run = await startIdle(world, way, ['only']);
-    expect(await run.countRequests(60_000)).toEqual({ ShareFetch: 4, ShareGroupHeartbeat: 12, Metadata: 12 });
+    expect(await run.countRequests(60_000)).toEqual({
+      ShareFetch: 4,
+      ShareGroupHeartbeat: 12,
+      Metadata: 12,
+      ApiVersions: 12,
+    });
     expect(run.workers[0]?.process.errors).toEqual([]);
   });
 
@@ -78,8 +83,7 @@ describe.each(ways)('an idle worker of %s', (way) => {
     await using world = await createWorld(1);
     using run = await startIdle(world, way, ['only']);
     run.brokers.leader = 2;
-    await world.clock.advance(3000);
-    const { ShareFetch: fetches } = await run.countRequests(500);
+    const { ShareFetch: fetches } = await run.countRequests(3500);
     expect(fetches).toBeGreaterThan(0);
     await run.addJob();
     expect(run.brokers.owners.get(0)).toBe('only');

@@ -34,7 +34,8 @@ export interface GroupList {
 /** Lists the groups that the user may describe. @param brokers - default: all */
 export async function listGroups(transport: AdminTransport, brokers?: readonly number[]): Promise<GroupList> {
   const results = new ResultCollector<number, readonly ListedGroup[]>();
-  const brokerIds = brokers ?? (await findCoordinators(transport, results.errors, true));
+  const relieved = new Set<number>();
+  const brokerIds = brokers ?? (await findCoordinators(transport, results.errors, relieved));
   const protocolTypes = new Map<string, string>();
   const listAt = async (broker: number): Promise<void> => {
     const response = await transport.call({ broker }, apis.listGroups, { statesFilter: [], typesFilter: [] });
@@ -48,7 +49,8 @@ export async function listGroups(transport: AdminTransport, brokers?: readonly n
     }));
     results.values.set(broker, groups);
   };
-  await Promise.all(brokerIds.map((broker) => results.attempt([broker], () => listAt(broker))));
+  const asked = brokerIds.filter((broker) => !relieved.has(broker));
+  await Promise.all(asked.map((broker) => results.attempt([broker], () => listAt(broker))));
   const groups = [...results.values.values()].flat().sort((one, other) => (one.group < other.group ? -1 : 1));
   return { groups, protocolTypes, brokerIds, errors: results.errors };
 }
@@ -57,15 +59,15 @@ export async function listGroups(transport: AdminTransport, brokers?: readonly n
  * Returns all brokers. No broker lists the groups in a partition of the offsets topic that has no leader, so the
  * replicas of such a partition get an error. Only a user that may describe that topic can know this.
  *
- * @param skipsSlow - omits a demoted broker that coordinates no group
+ * @param relieved - gets the demoted brokers that coordinate no group, and are not worth waiting for
  */
 export async function findCoordinators(
   transport: AdminTransport,
   errors: Map<number, Error>,
-  skipsSlow = false,
+  relieved?: Set<number>,
 ): Promise<readonly number[]> {
   // A request that names the topic would be refused for other users, and appear in the audit log.
-  const { brokers, topics, demoted } = await readMetadata(transport);
+  const { brokers, topics, demoted = [] } = await readMetadata(transport);
   const partitions = topics.get(offsetsTopicName)?.partitions ?? [];
   const unavailable = (what: string, why: string) => protocolError(what, errorCodes.COORDINATOR_NOT_AVAILABLE, why);
   // A starting or stopping broker may return an empty broker list, which must not be mistaken for "no groups".
@@ -76,9 +78,9 @@ export async function findCoordinators(
     const why = `partition ${partition} of ${offsetsTopicName} has no leader`;
     errors.set(broker, unavailable(`cannot list the groups of broker ${broker}`, why));
   }
-  const mayCoordinate = (id: number): boolean =>
-    partitions.length === 0 || partitions.some(({ leader }) => leader === id);
-  return [...brokers.keys()].filter((id) => !(skipsSlow && demoted?.includes(id)) || mayCoordinate(id));
+  for (const id of demoted)
+    if (partitions.length > 0 && partitions.every(({ leader }) => leader !== id)) relieved?.add(id);
+  return [...brokers.keys()];
 }
 
 /** Deletes a group without members, and its offsets. @throws ClientError */
