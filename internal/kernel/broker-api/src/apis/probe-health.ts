@@ -19,6 +19,7 @@ export const probeHealth = {
   response: {
     disk: { type: 'struct', versions: '0+', fields: disk as typeof disk },
     links: { type: 'array', versions: '0+', items: link as typeof link },
+    allLinksMs: { type: 'float64', versions: '0+' },
     lateMs: { type: 'float64', versions: '0+' },
     writtenBytesPerSecond: { type: 'float64', versions: '0+' },
     servedBytesPerSecond: { type: 'float64', versions: '0+' },

@@ -5,6 +5,9 @@ export const windowMs: number = slotMs * slotCount;
 /** A delay below this never counts as slow. */
 export const floorMs = 50;
 
+/** A slow part takes this many times as long as the rest of the cluster, and as it usually does. */
+export const factor = 3;
+
 /** The delays of a disk or a link in the last six seconds. */
 export interface Delays {
   /** Reached in six slots, which take about two seconds, and in one of the latest three. */
@@ -36,6 +39,19 @@ export class DelayWindow {
   /** @param countsFromMs - earlier delays only show what is usual */
   constructor(countsFromMs: number) {
     this.#countsFromMs = countsFromMs;
+  }
+
+  /** The delay that the unusual slots of several windows sustain together. */
+  static sustainedTogether(windows: readonly DelayWindow[], nowMs: number): number {
+    const merged = new DelayWindow(nowMs);
+    merged.#advance(nowMs);
+    for (const window of windows) {
+      window.#advance(nowMs);
+      const unusualMs = factor * (window.#shortestMs ?? 0);
+      for (const [index, delayMs] of window.#slots.entries())
+        if (delayMs > unusualMs) merged.#slots[index] = Math.max(merged.#slots[index] ?? 0, delayMs);
+    }
+    return merged.read(nowMs).sustainedMs;
   }
 
   noteCompleted(delayMs: number, nowMs: number): void {

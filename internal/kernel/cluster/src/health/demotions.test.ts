@@ -137,6 +137,14 @@ it.each<[string, Conditions]>([
   expect(await (await startCluster()).run(8000, conditions)).toEqual([]);
 });
 
+it('demotes a broker whose links each delay a probe now and then', async () => {
+  const { run } = await startCluster();
+  const isLost = (ends: readonly number[], nowMs: number) => (nowMs + (ends.includes(1) ? 1000 : 0)) % 2400 < 400;
+  const lossy: Conditions = { linkMs: (ends, nowMs) => (ends.includes(2) && isLost(ends, nowMs) ? 200 : 0) };
+  expect(await run(5000, lossy)).toEqual(['2 demoted network']);
+  expect(await run(12_000, lossy)).toEqual([]);
+});
+
 it('compares a broker with its own past, unless its disk was sick from the start', async () => {
   expect(await (await startCluster(slowLinks([2], () => 160))).run(8000)).toEqual([]);
   expect(await (await startCluster(slowDisk(2, 90))).run(8000)).toEqual([]);

@@ -1,5 +1,5 @@
 import { type Broker, type Demotion, machineOf } from '@streambus/metadata';
-import { type Delays, floorMs, slotMs } from './delay-window.ts';
+import { type Delays, factor, floorMs, slotMs } from './delay-window.ts';
 
 /** The round trips from one broker to another. */
 export interface LinkDelays extends Delays {
@@ -13,6 +13,8 @@ export interface HealthReport {
   /** From an append until it is durable. */
   readonly disk: Delays;
   readonly links: readonly LinkDelays[];
+  /** Sustained by all links together. Lost packets delay each of them too rarely for a quick decision. */
+  readonly allLinksMs: number;
   /** By how much its timers are often late. This only names the symptom. */
   readonly lateMs: number;
   readonly writtenBytesPerSecond: number;
@@ -39,13 +41,10 @@ export interface Suspect {
   readonly restMs: number;
 }
 
-/** A slow part takes this many times as long as the rest of the cluster, and as it usually does. */
-const factor = 3;
-
 const cutAfterMs = 2000;
 
-/** A broker is busy if its load is above this, and half as much again as that of the typical other broker. */
-const busyBytesPerSecond = 5_000_000;
+/** A broker is busy if its load is above this, and half as much again as that of every broker on another machine. */
+const busyFrom = { writtenBytesPerSecond: 250_000, servedBytesPerSecond: 5_000_000 };
 /** The floor for a busy broker, whose load a demotion would only move to the next. */
 const busyFloorMs = 1000;
 
@@ -61,6 +60,7 @@ interface Comparison {
   readonly broker: ClusterHealth['brokers'][number];
   readonly report: HealthReport;
   readonly links: readonly Link[];
+  readonly otherLinks: readonly Link[];
   readonly restMs: number;
 }
 
@@ -72,7 +72,7 @@ export function findSuspect(cluster: ClusterHealth): Suspect | undefined {
   const links = linksOf(cluster);
   const found = cluster.brokers.flatMap((broker) => {
     const comparison = compare(cluster, links, broker);
-    const suspect = comparison && diagnose(cluster, comparison);
+    const suspect = comparison && (diagnoseDisk(cluster, comparison) ?? diagnoseLinks(cluster, comparison));
     return comparison && suspect ? { suspect, rank: rankOf(cluster, comparison) } : [];
   });
   return found.sort((one, other) => other.rank - one.rank || other.suspect.brokerId - one.suspect.brokerId)[0]?.suspect;
@@ -84,7 +84,7 @@ export function isWell(cluster: ClusterHealth, brokerId: number): boolean {
   const comparison = broker && compare(cluster, linksOf(cluster), broker);
   if (comparison === undefined) return false;
   const { report, links, restMs } = comparison;
-  return ![report.disk, ...links].some((part) => isSlow(part.frequentMs, part, restMs));
+  return !losesPackets(comparison) && ![report.disk, ...links].some((part) => isSlow(part.frequentMs, part, restMs));
 }
 
 function linksOf({ brokers, reports }: ClusterHealth): readonly Link[] {
@@ -125,35 +125,53 @@ function compare(
   return {
     broker,
     report,
+    otherLinks,
     links: allLinks.filter(({ brokerId, peerId }) => brokerId === broker.brokerId || peerId === broker.brokerId),
     restMs: [...otherLinks, ...otherDisks].reduce((most, part) => Math.max(most, part.frequentMs - part.usualMs), 0),
   };
 }
 
-function diagnose(cluster: ClusterHealth, { broker, report, links, restMs }: Comparison): Suspect | undefined {
-  const { brokerId } = broker;
+function diagnoseDisk(
+  cluster: ClusterHealth,
+  { broker: { brokerId }, report, restMs }: Comparison,
+): Suspect | undefined {
   const { disk, lateMs } = report;
-  const isStarved = lateMs > floorMs;
-  const writesMore = (id: number): boolean => isBusy(cluster, id, 'writtenBytesPerSecond');
-  const worksMore = (id: number): boolean => writesMore(id) || isBusy(cluster, id, 'servedBytesPerSecond');
-  // A busy event loop also delays the completion of writes.
-  const isDiskLate = lateMs * 2 * factor > disk.sustainedMs;
-  if (isSlow(disk.sustainedMs, disk, restMs)) {
-    const isExcused = disk.sustainedMs < busyFloorMs && (isDiskLate ? worksMore : writesMore)(brokerId);
-    const symptom = isStarved && isDiskLate ? 'process' : 'disk';
-    if (!isExcused) return { brokerId, symptom, delayMs: Math.round(disk.sustainedMs), restMs: Math.round(restMs) };
-  }
+  if (!isSlow(disk.sustainedMs, disk, restMs)) return undefined;
+  // A slow event loop also delays the completion of writes, by several of its turns.
+  const isLoopSlow = lateMs * 2 * factor > disk.sustainedMs;
+  const isExcused = isLoopSlow ? isBusy(cluster, brokerId) : hasMost(cluster, brokerId, 'writtenBytesPerSecond');
+  if (isExcused && disk.sustainedMs < busyFloorMs) return undefined;
+  const symptom = isLoopSlow && lateMs > floorMs ? 'process' : 'disk';
+  return { brokerId, symptom, delayMs: Math.round(disk.sustainedMs), restMs: Math.round(restMs) };
+}
+
+function diagnoseLinks(cluster: ClusterHealth, comparison: Comparison): Suspect | undefined {
+  const { broker, report, links, restMs } = comparison;
+  const { brokerId } = broker;
+  const found = {
+    brokerId,
+    symptom: report.lateMs > floorMs ? 'process' : 'network',
+    restMs: Math.round(restMs),
+  } as const;
+  if (losesPackets(comparison) && !isBusy(cluster, brokerId))
+    return { ...found, delayMs: Math.round(report.allLinksMs) };
   const delayOf = (link: Link): number => (link.isCut ? link.silentMs : link.sustainedMs);
   const slow = links.find(
     (link) =>
       isSlow(delayOf(link), link, restMs) &&
-      (delayOf(link) >= busyFloorMs || !(worksMore(link.brokerId) || worksMore(link.peerId))),
+      (delayOf(link) >= busyFloorMs || !(isBusy(cluster, link.brokerId) || isBusy(cluster, link.peerId))),
   );
   if (slow === undefined) return undefined;
-  const found = { brokerId, delayMs: Math.round(delayOf(slow)), restMs: Math.round(restMs) };
-  const affected = links.filter((link) => isSlow(link.frequentMs, link, restMs));
-  if (peerMachineCount(affected) > 1) return { ...found, symptom: isStarved ? 'process' : 'network' };
-  return { ...found, symptom: 'link', peerId: slow.brokerId === brokerId ? slow.peerId : slow.brokerId };
+  const delayMs = Math.round(delayOf(slow));
+  if (peerMachineCount(links.filter((link) => isSlow(link.frequentMs, link, restMs))) > 1) return { ...found, delayMs };
+  return { ...found, delayMs, symptom: 'link', peerId: slow.brokerId === brokerId ? slow.peerId : slow.brokerId };
+}
+
+/** Whether several machines see occasional delays to this broker, and none to each other. */
+function losesPackets({ broker, report: { allLinksMs }, links, otherLinks, restMs }: Comparison): boolean {
+  if (allLinksMs <= Math.max(floorMs, restMs)) return false;
+  if (otherLinks.some(({ worstMs, usualMs }) => factor * (worstMs - usualMs) >= allLinksMs)) return false;
+  return peerMachineCount(links.filter((link) => link.peerId === broker.brokerId && isSlow(link.worstMs, link, 0))) > 1;
 }
 
 /**
@@ -173,12 +191,15 @@ function isSlow(delayMs: number, { usualMs }: Delays, restMs: number): boolean {
   return delayMs > floorMs && delayMs > factor * usualMs && delayMs - usualMs > factor * restMs;
 }
 
-function isBusy(
-  { reports }: ClusterHealth,
-  brokerId: number,
-  load: 'writtenBytesPerSecond' | 'servedBytesPerSecond',
-): boolean {
-  const own = reports.get(brokerId)?.[load] ?? 0;
-  const others = [...reports].flatMap(([id, report]) => (id === brokerId ? [] : report[load]));
-  return own > busyBytesPerSecond && 2 * others.filter((other) => own > 1.5 * other).length >= others.length;
+function isBusy(cluster: ClusterHealth, brokerId: number): boolean {
+  return hasMost(cluster, brokerId, 'writtenBytesPerSecond') || hasMost(cluster, brokerId, 'servedBytesPerSecond');
+}
+
+function hasMost({ brokers, reports }: ClusterHealth, brokerId: number, load: keyof typeof busyFrom): boolean {
+  const loadOf = (id: number): number => reports.get(id)?.[load] ?? 0;
+  const machine = machineOf(brokers.find((broker) => broker.brokerId === brokerId) ?? { brokerId });
+  return (
+    loadOf(brokerId) > busyFrom[load] &&
+    brokers.every((other) => machineOf(other) === machine || loadOf(brokerId) > 1.5 * loadOf(other.brokerId))
+  );
 }

@@ -72,7 +72,7 @@ export class OwnHealth {
     ];
   }
 
-  read(): Omit<HealthReport, 'links'> {
+  read(): Omit<HealthReport, 'links' | 'allLinksMs'> {
     const nowMs = this.#clock.monotonicMs();
     const disk = this.#disk.read(nowMs);
     const { writtenBytes = 0, servedBytes = 0 } = this.#totals[0] ?? {};

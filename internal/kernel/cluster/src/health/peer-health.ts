@@ -108,7 +108,9 @@ export class PeerHealth {
       peerId,
       silentMs: Math.max(0, nowMs - Math.max(silentSinceMs, warmFromMs)),
     }));
-    return { ...own.read(), links };
+    const windows = Array.from(this.#peers.values(), ({ roundTrips }) => roundTrips);
+    const allLinksMs = links.some(isDelayed) ? DelayWindow.sustainedTogether(windows, nowMs) : 0;
+    return { ...own.read(), links, allLinksMs };
   }
 
   #tick(lateMs: number): void {
