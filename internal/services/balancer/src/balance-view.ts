@@ -67,6 +67,13 @@ export interface BalanceDecision {
   readonly waitsFor: string;
 }
 
+/** The running brokers that are demoted or recovering. They get neither replicas nor leaderships. */
+export function demotedBrokers({ brokers }: Pick<MetadataState, 'brokers'>): readonly number[] {
+  return [...brokers.values()].flatMap(({ brokerId, demotion, status }) =>
+    demotion && status !== 'fenced' ? brokerId : [],
+  );
+}
+
 /** A partition on one broker. */
 export function replicaKey(topicId: string, partition: number, brokerId: number): string {
   return `${partitionKey(topicId, partition)}/${brokerId}`;

@@ -22,6 +22,7 @@ import {
   type BalanceMove,
   type BalanceView,
   changedBy,
+  demotedBrokers,
   type LoadReport,
   servedKey,
 } from './balance-view.ts';
@@ -93,6 +94,8 @@ export class BalancingTerm {
   #isWanted = false;
   /** Whether no decision has used the measured traffic yet. */
   #isTrafficNew = false;
+  /** Whether a broker was demoted during the current measurement, so that others had its traffic. */
+  #isTrafficSkewed = false;
 
   /** @param presence - of all brokers, since this one became the controller */
   constructor(config: BalancerConfig, dependencies: BalancerDependencies, presence: BrokerPresence) {
@@ -115,7 +118,9 @@ export class BalancingTerm {
     this.#checks += 1;
     const endsMeasurement = this.#checks % checksPerMeasurement === 0;
     await this.#reports.read(this.#steady(), endsMeasurement);
-    this.#isTrafficNew = endsMeasurement;
+    const hasDemotion = demotedBrokers(this.#dependencies.store.state).length > 0;
+    this.#isTrafficNew = endsMeasurement && !this.#isTrafficSkewed;
+    this.#isTrafficSkewed = hasDemotion || (this.#isTrafficSkewed && !endsMeasurement);
     await this.#act();
   }
 

@@ -1,6 +1,6 @@
 import { partitionKey } from '@streambus/runtime';
 import { BalanceBoard, type MovablePartition } from './balance-board.ts';
-import type { BalanceDecision, BalanceView } from './balance-view.ts';
+import { type BalanceDecision, type BalanceView, demotedBrokers } from './balance-view.ts';
 import { replaceAbsent } from './replace-absent.ts';
 import { serveNewcomers } from './serve-newcomers.ts';
 import { spreadTraffic } from './spread-traffic.ts';
@@ -11,7 +11,8 @@ import { spreadTraffic } from './spread-traffic.ts';
  * later one, so balancing terminates if nothing else changes.
  */
 export function decideBalance(view: BalanceView): BalanceDecision {
-  const board = new BalanceBoard(view);
+  const demoted = demotedBrokers(view.state);
+  const board = new BalanceBoard({ ...view, steady: new Set([...view.steady].filter((id) => !demoted.includes(id))) });
   const { moving } = board;
   const cancelled = moving.filter(({ adding }) => adding.some((id) => view.away.has(id)));
   const others = moving.filter((each) => !view.started.has(each.key) && !cancelled.includes(each));
@@ -25,6 +26,15 @@ export function decideBalance(view: BalanceView): BalanceDecision {
   }
   const waitsFor = replaceAbsent(board);
   relieveDisks(board);
+  // A demotion shifts traffic only for a while, and the other brokers have more to do meanwhile.
+  if (demoted.length > 0)
+    return {
+      moves: board.moves,
+      cancelled,
+      served: [],
+      unserved,
+      waitsFor: waitsFor || `the end of the demotion of broker ${demoted.join(', ')}`,
+    };
   const served = serveNewcomers(board);
   if (view.isTrafficNew) spreadTraffic(board);
   return { moves: board.moves, cancelled, served, unserved, waitsFor };

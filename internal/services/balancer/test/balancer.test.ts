@@ -230,3 +230,33 @@ it('says so if only full disks could take the replicas of an absent broker', asy
   );
   controller.stop();
 });
+
+it('ignores traffic that was measured while a broker was demoted', async () => {
+  const clock = createManualClock();
+  const cluster = threeBrokers(6);
+  const before = [...cluster.replicas().values()];
+  const topicId = cluster.state.topics.get('orders')?.topicId ?? '';
+  const partitions = before.flatMap(([leader], partition) =>
+    leader === 1 ? { partition, sizeBytes: 1, writtenBytes: 1e9 } : [],
+  );
+  const askLoad: typeof idle = async (id, ends) => ({
+    ...(await idle(id, ends)),
+    measuredMs: 300_000,
+    topics: id === 1 ? [{ topicId, partitions }] : [],
+  });
+  const { machine, vacated } = cluster;
+  const balancer = new Balancer(config, { store: storeOf(machine), clock, logger: silentLogger, askLoad, vacated });
+  const third = {
+    kind: 'updateBroker',
+    brokerId: 3,
+    incarnation: cluster.state.brokers.get(3)?.incarnation ?? '',
+  } as const;
+  cluster.apply({ ...third, demotion: { stage: 'demoted', symptom: 'disk', sinceMs: 0 } });
+  await clock.advance(200_000);
+  cluster.apply({ ...third, demotion: null });
+  await clock.advance(200_000);
+  expect([...cluster.replicas().values()]).toEqual(before);
+  await clock.advance(300_000);
+  expect([...cluster.replicas().values()]).not.toEqual(before);
+  balancer.stop();
+});

@@ -20,6 +20,32 @@ function preferredOf(cluster: SimulatedCluster, brokerId: number): number {
   return [...cluster.replicas().values()].filter(([first]) => first === brokerId).length;
 }
 
+describe('a demoted broker', () => {
+  function setDemoted(cluster: SimulatedCluster, brokerId: number, isDemoted: boolean): void {
+    const { incarnation = '' } = cluster.state.brokers.get(brokerId) ?? {};
+    const demotion = isDemoted ? ({ stage: 'recovering', symptom: 'disk', sinceMs: 0 } as const) : null;
+    cluster.apply({ kind: 'updateBroker', brokerId, incarnation, demotion });
+  }
+
+  it('causes no moves by the traffic that others take over', () => {
+    const cluster = threeBrokers(9);
+    for (const name of cluster.replicas().keys()) cluster.traffic.set(name, 5_000_000);
+    setDemoted(cluster, 3, true);
+    expect(cluster.decide()).toMatchObject({ moves: [], waitsFor: 'the end of the demotion of broker 3' });
+  });
+
+  it('gets no replicas from full disks, and its share only afterwards', () => {
+    const cluster = threeBrokers(12);
+    for (const name of cluster.replicas().keys()) cluster.sizes.set(name, 70);
+    cluster.join({ brokerId: 4 });
+    setDemoted(cluster, 4, true);
+    expect(cluster.balance()).toEqual([]);
+    setDemoted(cluster, 4, false);
+    cluster.balance();
+    expect(cluster.loadOf(4)).toBe(9);
+  });
+});
+
 describe('a broker that joins', () => {
   it('gets its share of replicas and leaders, with one copy for each', () => {
     const cluster = threeBrokers(12);
