@@ -29,14 +29,18 @@ beforeAll(async () => {
       return connection;
     };
     const listeners = { kafkaListen: { host, port: 0 }, adminListen: { host, port: 0 } };
-    const config = makeBrokerConfig({ nodeId: idFromOutside(id), peers, ...listeners, dataDir: '/data' });
+    const config = makeBrokerConfig({
+      nodeId: idFromOutside(id),
+      peers,
+      ...listeners,
+      adminLogin: 'remote',
+      dataDir: '/data',
+    });
     const disk = createMemoryDisk({ directories: ['/data'] });
     return runBroker(config, { logger: silentLogger, disk, network: { ...real, connect } });
   };
   brokers = await Promise.all(ids.map(start));
-  await expect
-    .poll(() => run('topics create orders --if-not-exists --partitions 3 --replicas 3'), waitOptions)
-    .toMatchObject({ code: 0 });
+  expect(await run('topics create orders --partitions 3 --replicas 3')).toMatchObject({ code: 0 });
 });
 afterAll(() => Promise.all(brokers.map((broker) => broker.close())));
 

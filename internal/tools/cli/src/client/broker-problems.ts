@@ -135,7 +135,8 @@ const codes: Readonly<Record<string, WarningCode>> = {
 
 export function formatBrokerProblems({ brokerProblems, unknownHealth }: BrokerProblems): string {
   const lines = brokerProblems.map(({ kind, summary, remedy, sinceMs }) => {
-    const text = sinceMs === null ? summary : `${summary} (since ${new Date(sinceMs).toISOString().slice(0, 19)}Z)`;
+    const text =
+      sinceMs === null ? summary : `${summary} (demoted at ${new Date(sinceMs).toISOString().slice(0, 19)}Z)`;
     const code = codes[kind];
     return `${code === undefined ? `${text}\n` : formatStatusWarning(text, code)}${remedy}\n`;
   });

@@ -1,11 +1,5 @@
 import { describeKnownBrokers, manageMirrors, mirrorActions } from '@streambus/broker-api';
-import {
-  type AdminTransport,
-  type CallLimits,
-  findCoordinator,
-  type RequestFor,
-  readMetadata,
-} from '@streambus/client/admin';
+import { type AdminTransport, findCoordinator, type RequestFor, readMetadata } from '@streambus/client/admin';
 import { type Api, apis, errorCodes, errorNameOf, type MetadataResponse, type ResponseOf } from '@streambus/kafka';
 import { delay, rethrowProgrammingError } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
@@ -60,7 +54,7 @@ export function createTransport(
     endpoint: Endpoint,
     api: A,
     request: RequestFor<A>,
-    { isRepeatable = true, ...limits }: CallLimits = {},
+    { isRepeatable = true, ...limits }: Parameters<AdminTransport['call']>[3] = {},
   ): Promise<ResponseOf<A>> => {
     const reached = await endpoint.connection();
     const ended = new AbortController();
