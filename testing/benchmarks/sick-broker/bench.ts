@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { hasProgram, makeTemporaryDirectory, ownBinary, runOrThrow } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, ownBinary, runOrThrow } from '@streambus-testing/harness';
 import { noNamespaces } from '@streambus-testing/namespaces';
 import { findBinary } from '../src/cluster/start.ts';
 import { printMachine } from '../src/machine.ts';
@@ -10,6 +10,7 @@ import {
   type Client,
   canUse,
   clientNames,
+  commandOf,
   defaultClients,
   startClient,
   tunedSettings,
@@ -66,6 +67,8 @@ const interruption = new AbortController();
 for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => interruption.abort());
 await using tools = await makeTemporaryDirectory();
 const natsBinary = chosenSystems.includes('nats') ? await findNats() : '';
+// The first run downloads and compiles clients, which must not happen beside a cluster.
+for (const name of names) if (chosenSystems.some((system) => canUse(system, name))) await commandOf(name);
 
 printMachine();
 if (fullLoadMinutes === undefined) for (const system of chosenSystems) await runIncidents(system);
@@ -126,7 +129,11 @@ async function startBench(
 }
 
 async function findNats(): Promise<string> {
-  const built = hasProgram('nats-server') ? { binary: 'nats-server' } : await buildNats(tools.path);
+  const isInstalled = await runOrThrow('nats-server', '--version').then(
+    () => true,
+    () => false,
+  );
+  const built = isInstalled ? { binary: 'nats-server' } : await buildNats(tools.path);
   if ('skipped' in built) throw new Error(built.skipped);
   console.log((await runOrThrow(built.binary, '--version')).trim());
   return built.binary;

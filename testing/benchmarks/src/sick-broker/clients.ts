@@ -49,7 +49,7 @@ export async function startClient(
   return { name, program, delays: new Delays(program.lines) };
 }
 
-async function commandOf(name: ClientName): Promise<ClientCommand> {
+export async function commandOf(name: ClientName): Promise<ClientCommand> {
   const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
   if (name.startsWith('librdkafka')) return pythonCommand(pathOf('../../peers/steady-load.py'), 'newest.txt');
   if (!name.startsWith('java'))
