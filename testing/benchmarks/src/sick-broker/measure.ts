@@ -93,8 +93,9 @@ export async function measureFullLoad(bench: Bench, durationMs: number): Promise
   for (const [name, flood] of Object.entries(floods)) {
     const window = beginWindow(cluster);
     const records = await operator.call('flood', addresses, 'flood', flood, eachMs);
-    const rate = `${Math.round((records * 1000) / eachMs)} records/s of ${flood.recordBytes} B`;
-    await report(bench, `${cluster.system}, beside ${name}: ${rate}`, window.end());
+    const measured = window.end();
+    const rate = `${Math.round((records * 1000) / (measured.endedMs - measured.beganMs))} records/s of ${flood.recordBytes} B`;
+    await report(bench, `${cluster.system}, beside ${name}: ${rate}`, measured);
   }
   return listDemotions(cluster, 0).length;
 }

@@ -27,7 +27,7 @@ export const demotionsKeepCopies: CreateInvariant = (violated) => ({
       const needed = Math.max(2, Number(topic?.configs.get('min.insync.replicas') ?? 1));
       if (after.isr.length >= needed) continue;
       violated(
-        `without the demoted broker ${removed}, ${topic?.name}-${partition} has ${after.isr} in sync, and needs ${needed}`,
+        `without the demoted broker ${removed}, ${topic?.name}-${partition} has the ISR [${after.isr}], and needs ${needed} replicas`,
       );
     }
   },
