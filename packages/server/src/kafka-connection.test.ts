@@ -425,16 +425,19 @@ describe('a limit on the age of connections', () => {
     expect(await young.isClosed()).toBe(true);
   });
 
-  it('handles the requests of an exempt API, unless they wait', async () => {
+  it('handles the first request, and those of an exempt API, unless they wait', async () => {
     await using bench = await makeBench();
     const client = await bench.connect();
     await bench.clock.settle();
     bench.server.limitConnectionAge(0, [apis.heartbeat.key]);
+    client.send(apis.metadata, 4, 0, { topics: null });
+    await bench.clock.settle();
+    bench.calls[0]?.response.resolve({ brokers: [], topics: [] });
     await bench.clock.advance(990);
     client.send(apis.heartbeat, 3, 1, heartbeat);
     await bench.clock.advance(50);
-    bench.calls[0]?.response.resolve({ errorCode: 0 });
-    expect([await client.responses(), await client.isClosed()]).toEqual([[1], false]);
+    bench.calls[1]?.response.resolve({ errorCode: 0 });
+    expect([await client.responses(), await client.isClosed()]).toEqual([[0, 1], false]);
     client.send(apis.heartbeat, 3, 2, heartbeat);
     await bench.clock.advance(200);
     expect(await client.isClosed()).toBe(true);

@@ -1,4 +1,4 @@
-import { createFrameCutter, type FrameCutter, KafkaError } from '@streambus/kafka';
+import { apis, createFrameCutter, type FrameCutter, KafkaError } from '@streambus/kafka';
 import {
   type Connection,
   checkResult,
@@ -43,6 +43,8 @@ export class KafkaConnection implements BufferHolder {
   readonly #pipeline: RequestPipeline;
   /** Whether a whole request has been read. */
   #speaksKafka = false;
+  /** Whether the client has sent more than its handshake. */
+  #isInUse = false;
   #hasReceived = false;
   /** Set for a client that speaks HTTP. */
   #http: { readonly connection: HandedConnection; readonly finish: () => void } | undefined;
@@ -140,6 +142,8 @@ export class KafkaConnection implements BufferHolder {
    * @param exemptKeys - APIs whose requests are still handled
    */
   expire(exemptKeys: readonly number[]): void {
+    // However slow its handshake, every client gets one request handled.
+    if (!this.#isInUse && this.#http === undefined) return;
     const hadPeriod = this.#expiry?.hadPeriod === true;
     this.#expiry = { exemptKeys, hadPeriod: true };
     if (!hadPeriod) {
@@ -199,6 +203,7 @@ export class KafkaConnection implements BufferHolder {
     }
     if (frames.length === 0 || this.#refused) return;
     this.#speaksKafka = true;
+    this.#isInUse ||= frames.some((frame) => apiKeyOf(frame) !== apis.apiVersions.key);
     const expiry = this.#expiry;
     if (expiry !== undefined) {
       if (!frames.every((frame) => expiry.exemptKeys.includes(apiKeyOf(frame)))) {

@@ -94,7 +94,7 @@ export async function startKernel(
   );
   await disks?.monitor.start();
   await session.activate();
-  const { contact, contacts, isolation } = watchContact(foundation, member);
+  const { contact, contacts, isolation } = watchContact(foundation, member, elections);
   const coordinators = await startCoordination(foundation, member, partitions, contact);
   // A topic can be deleted through any broker, so each broker watches for deletions to drop the topic's metrics.
   closers.add(
@@ -160,14 +160,18 @@ function replicationOf(
 }
 
 /** Tracks this broker's contact with the controller and its other peers. */
-function watchContact({ config, ports: { clock, logger }, peers, server, closers }: Foundation, { quorum }: Member) {
+function watchContact(
+  { config, ports: { clock, logger }, peers, server, closers }: Foundation,
+  { quorum }: Member,
+  elections: PendingElections,
+) {
   const { node, store, transport } = quorum;
   const contact = new ControllerContact(config.brokerSessionTimeoutMs, { node, transport, clock });
   closers.add(() => contact.stop());
   if (transport === undefined) return { contact };
   const contacts = new PeerContacts(config.brokerSessionTimeoutMs, { node, store, transport, peers, clock });
   closers.add(() => contacts.stop());
-  const isolation = new Isolation({ node, contact, contacts, server, peers, clock, logger });
+  const isolation = new Isolation({ node, contact, contacts, elections, server, peers, clock, logger });
   closers.add(() => isolation.stop());
   return { contact, contacts, isolation };
 }

@@ -60,9 +60,13 @@ export class PendingElections {
     return this.#losses.has(id);
   }
 
-  /** Ends all waits. */
   stop(): void {
     for (const end of this.#subscriptions) end();
+    this.endWaits();
+  }
+
+  /** Ends all waits, because this broker will not learn of the elections. */
+  endWaits(): void {
     for (const id of [...this.#losses.keys()]) this.#settle(id);
   }
 

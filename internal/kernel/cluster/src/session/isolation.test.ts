@@ -20,6 +20,7 @@ function start(view: View) {
   const contact = { isLost: true, remainingMs: 0 };
   const limitConnectionAge = vi.fn();
   const failOpenRequests = vi.fn();
+  const endWaits = vi.fn();
   const report = { controllerId: view.theirs, lastContactMs: new Map() };
   const isolation = new Isolation({
     node: {
@@ -31,12 +32,13 @@ function start(view: View) {
       exited: () => view.exited ?? [],
       survey: async () => new Map(view.areMute ? [] : view.connected?.map((id) => [id, report])),
     },
+    elections: { endWaits },
     server: { limitConnectionAge },
     peers: { failOpenRequests },
     clock,
     logger: silentLogger,
   });
-  return { view, clock, contact, isolation, limitConnectionAge, failOpenRequests };
+  return { view, clock, contact, isolation, limitConnectionAge, failOpenRequests, endWaits };
 }
 
 it.each<[string, string, View]>([
@@ -50,10 +52,11 @@ it.each<[string, string, View]>([
   ['no-majority', 'one of its two lost peers has exited', { exited: [2] }],
   ['no-majority', 'its peers have no controller either', { connected: [2, 3] }],
 ])('a broker without a lease is %s if %s', async (state, _, view) => {
-  const { clock, isolation, limitConnectionAge, failOpenRequests } = start(view);
+  const { clock, isolation, limitConnectionAge, failOpenRequests, endWaits } = start(view);
   await clock.advance(200);
   expect([isolation.state, isolation.isUnconfirmed]).toEqual([state, state !== 'no-majority']);
   expect(limitConnectionAge.mock.calls.length > 0).toBe(state === 'isolated');
+  expect(endWaits.mock.calls.length > 0).toBe(state === 'isolated');
   expect(failOpenRequests.mock.calls.length > 0).toBe(view.theirs === 3);
 });
 

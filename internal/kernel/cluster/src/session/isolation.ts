@@ -3,6 +3,7 @@ import { apis } from '@streambus/kafka';
 import type { RaftNode } from '@streambus/raft-node';
 import type { Clock, Logger, Timer } from '@streambus/runtime';
 import type { KafkaServer } from '@streambus/server';
+import type { PendingElections } from '../quorum/pending-elections.ts';
 import type { ControllerContact } from './controller-contact.ts';
 import type { ContactReport, PeerContacts } from './peer-contacts.ts';
 
@@ -37,6 +38,7 @@ export interface IsolationDependencies {
   readonly node: Pick<RaftNode, 'status'>;
   readonly contact: Pick<ControllerContact, 'isLost' | 'remainingMs'>;
   readonly contacts: Pick<PeerContacts, 'isConnected' | 'exited' | 'survey'>;
+  readonly elections: Pick<PendingElections, 'endWaits'>;
   readonly server: Pick<KafkaServer, 'limitConnectionAge'>;
   readonly peers: Pick<PeerRpc, 'failOpenRequests'>;
   readonly clock: Clock;
@@ -90,7 +92,7 @@ export class Isolation {
   }
 
   #checkWithoutLease(): void {
-    const { server, peers, clock } = this.#dependencies;
+    const { elections, server, peers, clock } = this.#dependencies;
     const controller = this.#locateController();
     if (controller !== 'connected') void this.#survey();
     const isCutOff = controller === 'beyond-reach' || controller === 'possibly-beyond-reach';
@@ -102,6 +104,7 @@ export class Isolation {
       return;
     }
     this.#enter('isolated');
+    elections.endWaits();
     this.#isolatedSinceMs ??= clock.monotonicMs();
     const { least, most } = connectionAgeMs;
     const isolatedMs = clock.monotonicMs() - this.#isolatedSinceMs;

@@ -64,8 +64,7 @@ export function metadataHandler(services: Services): Handler<typeof apis.metadat
       const failures = await createMissing(services, config.autoCreateTopicsEnable ? missing : [], context);
       // A topic that another client has just created is listed once it can be used.
       await services.partitions.opened(wanted.topics.flatMap((topic) => nameOf(store.state, topic) ?? []));
-      // An isolated broker learns of no election.
-      if (services.isolation?.state !== 'isolated') await services.elections.settled();
+      await services.elections.settled();
       // A request for all topics omits those that were deleted meanwhile.
       const topics = wantsAll ? wanted.topics.filter(({ name }) => store.state.topics.has(name ?? '')) : wanted.topics;
       const permitted = asked.includeTopicAuthorizedOperations;
