@@ -101,6 +101,26 @@ it('does not ask a demoted broker for metadata or groups', async () => {
   expect(victim.requests).toEqual([]);
 });
 
+it('learns of a demotion from a slow response, although its calls need no metadata', async () => {
+  const { clock, link, victim, state } = await start();
+  await clock.until(link.refresh());
+  state.victim = 'demoted';
+  victim.override(apis.listGroups, () => ({ throttleTimeMs: 100, errorCode: 0, groups: [] }));
+  for (let round = 0; round < 2; round++) await clock.until(link.call('controller', apis.listGroups, {}));
+  await clock.advance(200);
+  expect((await clock.until(link.connect('controller'))).address).not.toBe(formatAddress(victim.address));
+});
+
+it('names the remedy when attempts to connect time out', async () => {
+  const { clock, cluster, victim } = await start({ timeoutMs: 12_000 });
+  await clock.until(send(cluster, 'a'));
+  victim.override(apis.produce, () => {
+    victim.hang();
+    return 'drop';
+  });
+  await expect(clock.until(send(cluster, 'b'))).rejects.toThrow('streambus cluster drain 1');
+});
+
 it('fails a long poll as unknown, and a request that was not sent as rejected', async () => {
   const { clock, link, victim, failOver } = await start();
   await clock.until(link.refresh());

@@ -13,6 +13,8 @@ const noResponseMs = 1500;
 const maxBrokersToQuery = 5;
 /** How long others are preferred to a broker that has failed, was slower than another, or had stale metadata. */
 const avoidMs = 10_000;
+/** After a response that took this long, plus round trips, the client checks whether its broker was demoted. */
+const demotionCheck = { afterMs: 50, intervalMs: 2000 };
 const hedged = { isHedged: true };
 
 /** Lower ranks are asked first. */
@@ -32,6 +34,7 @@ export class AnyBroker {
   readonly #dependencies: AnyBrokerDependencies;
   readonly #avoidedUntilMs = new Map<string, number>();
   #demoted: ReadonlySet<string> = new Set();
+  #checkedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(bootstrap: readonly SocketAddress[], dependencies: AnyBrokerDependencies) {
     this.bootstrap = bootstrap;
@@ -75,6 +78,7 @@ export class AnyBroker {
       // The first attempt reports a failure.
       const hedge = clock.setTimer(delayMs, () => void askNext(ranks.silent));
       timers.push(hedge);
+      const sentAtMs = clock.monotonicMs();
       const response = await connection
         .call(api, request, { ...limits, ...hedged })
         .catch((thrown) => {
@@ -84,6 +88,7 @@ export class AnyBroker {
         })
         .finally(() => hedge.cancel());
       if (isOver) return;
+      if (api.key !== apis.metadata.key) this.noteDuration(connection, sentAtMs);
       if (this.#noteResponse(address, api, response))
         for (const slower of asked.slice(0, asked.indexOf(address))) this.#avoid(slower);
       else {
@@ -108,7 +113,7 @@ export class AnyBroker {
   /**
    * Requests metadata from several brokers, because one with a hung disk or a network partition can have stale metadata.
    *
-   * @returns undefined for each that has not responded in time
+   * @returns undefined for each that has not responded in time, or is demoted and not needed for a majority
    */
   async querySeveral(names: readonly string[]): Promise<readonly (MetadataResponse | undefined)[]> {
     const { ports, view, connections } = this.#dependencies;
@@ -119,8 +124,22 @@ export class AnyBroker {
     const query = async (address: SocketAddress) =>
       (await connections.get(address, this.#freeConnection(address))).call(apis.metadata, request);
     const brokers = this.#shuffled([...view.brokers.values()]).slice(0, maxBrokersToQuery);
-    const responses = brokers.map((address) => Promise.race([query(address).catch(ignore), late]));
+    const quick = brokers.filter((address) => !this.#demoted.has(formatAddress(address)));
+    const asked = quick.length > brokers.length / 2 ? quick : brokers;
+    const responses = brokers.map(async (address) =>
+      asked.includes(address) ? await Promise.race([query(address).catch(ignore), late]) : undefined,
+    );
     return await Promise.all(responses).finally(() => settled.abort());
+  }
+
+  /** A client whose calls need no metadata would otherwise never learn of a demotion, and return to that broker. */
+  noteDuration({ address, roundTripMs }: BrokerConnection, sentAtMs: number): void {
+    const nowMs = this.#dependencies.ports.clock.monotonicMs();
+    const avoidsSome = [...this.#avoidedUntilMs.values()].some((untilMs) => nowMs < untilMs);
+    if (!avoidsSome && nowMs - sentAtMs < demotionCheck.afterMs + 2 * roundTripMs) return;
+    if (nowMs - this.#checkedAtMs < demotionCheck.intervalMs || !this.hasOther(address)) return;
+    this.#checkedAtMs = nowMs;
+    this.call(apis.metadata, { topics: [] }).catch(fallbackTo(undefined));
   }
 
   /** Sends a cheap request to one broker. @throws ClientError */

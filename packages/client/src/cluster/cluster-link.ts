@@ -141,7 +141,9 @@ export class ClusterLink {
     const isMoved = limits.isMoved ?? this.#isMovedFor(target);
     const connection = await this.connect(target, connectionId, isMoved);
     try {
+      const sentAtMs = this.ports.clock.monotonicMs();
       const response = await connection.call(api, request, { ...limits, isMoved });
+      if (target === 'any' || target === 'controller') this.#anyBroker.noteDuration(connection, sentAtMs);
       this.#hasContact = true;
       return response;
     } catch (thrown) {

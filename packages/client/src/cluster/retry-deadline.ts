@@ -1,6 +1,6 @@
 import { backoffMs } from '@streambus/runtime';
 import type { ClientPorts } from '../connection/ports.ts';
-import { ClientError, copyError } from '../support/errors/client-error.ts';
+import { ClientError, copyError, withAdvice } from '../support/errors/client-error.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
 import { withinDeadline } from '../support/options/callbacks.ts';
 import type { BrokerWatch } from './broker-watch.ts';
@@ -60,7 +60,7 @@ export async function retryUntilDeadline<T>(
   let missingSinceMs: number | undefined;
   const timeoutError = (): ClientError => {
     isLate = true;
-    const message = `cannot ${what} within ${limitMs} ms: ${last?.message ?? `the cluster has not responded${watch.advice()}`}`;
+    const message = `cannot ${what} within ${limitMs} ms: ${withAdvice(last?.message ?? 'the cluster has not responded', watch.advice())}`;
     const options = { outcome: 'unknown', retriable: true } as const;
     return last ? copyError(last, { message, ...options }) : new ClientError('CLIENT_TIMEOUT', message, options);
   };

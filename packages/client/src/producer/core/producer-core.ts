@@ -2,7 +2,7 @@ import type { CompressionCodec, RecordInput } from '@streambus/kafka';
 import { backoffMs, type Random } from '@streambus/runtime';
 import { retryBounds } from '../../cluster/retry-deadline.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
-import { asNeverSent, asUnknown, ClientError, noLeaderError } from '../../support/errors/client-error.ts';
+import { asNeverSent, asUnknown, ClientError, noLeaderError, withAdvice } from '../../support/errors/client-error.ts';
 import { protocolError } from '../../support/errors/protocol-error.ts';
 import { Batch, type BatchResult, recordOverheadBytes } from './batch.ts';
 import { classifyError } from './classify-error.ts';
@@ -30,7 +30,7 @@ export interface ProducerLimits {
   readonly endsAtFailure?: boolean;
   /** Default -1. With 1, an acknowledged batch can be lost, and the next leader may not know its producer. */
   readonly acks?: -1 | 1 | undefined;
-  /** Returns text to append to the timeout error of records that have had no other error. */
+  /** Returns text to append to the timeout error of records. */
   readonly explainDelay?: (partition: TopicPartition) => string;
 }
 
@@ -737,7 +737,7 @@ function expired<Receipt>(
 ): ClientError {
   const { topic, partition, lastError } = batch;
   const state = isUnknown ? 'it may have been written' : 'it was not written';
-  const reason = lastError === undefined ? (explainDelay?.(batch) ?? '') : `: ${lastError.message}`;
+  const reason = withAdvice(lastError === undefined ? '' : `: ${lastError.message}`, explainDelay?.(batch) ?? '');
   const message = `a record for ${topic}-${partition} has no response after ${timeoutMs} ms, and ${state}${reason}`;
   return new ClientError('CLIENT_TIMEOUT', message, {
     cause: lastError,

@@ -107,6 +107,11 @@ export function noLeaderError({
   return new ClientError('CLIENT_UNREACHABLE', `partition ${partition} of ${topic} has no leader`, { retriable: true });
 }
 
+/** Appends advice to a message that does not have it yet. */
+export function withAdvice(message: string, advice: string): string {
+  return message.includes(advice) ? message : message + advice;
+}
+
 export function invalid(message: string): ClientError {
   return new ClientError('CLIENT_INVALID', message);
 }
