@@ -122,6 +122,7 @@ it.each<[string, Conditions, string[]]>([
 
 it.each<[string, Conditions]>([
   ['all are overloaded', { diskMs: (id) => 200 + 100 * id, linkMs: () => 100 }],
+  ['all are overloaded, and one more than the others', { diskMs: (id) => (id === 2 ? 1500 : 280) }],
   ['one is slower, but below the floor', slowDisk(2, 45)],
   ['one leads a hot partition', { ...slowLinks([2], () => 200), ...loadOn2('noteServed') }],
   ['one catches up', { ...slowDisk(2), ...loadOn2('noteWritten') }],

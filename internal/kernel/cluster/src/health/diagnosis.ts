@@ -41,6 +41,9 @@ export interface Suspect {
   readonly restMs: number;
 }
 
+/** Applies to the delay of the rest above the floor. Overloaded brokers differ by a factor of three by chance. */
+const overloadFactor = 10;
+
 const cutAfterMs = 2000;
 
 /** A broker is busy if its load is above this, and half as much again as that of every broker on another machine. */
@@ -170,7 +173,7 @@ function diagnoseLinks(cluster: ClusterHealth, comparison: Comparison): Suspect 
 /** Whether several machines see occasional delays to this broker, and none to each other. */
 function losesPackets({ broker, report: { allLinksMs }, links, otherLinks, restMs }: Comparison): boolean {
   if (allLinksMs <= Math.max(floorMs, restMs)) return false;
-  if (otherLinks.some(({ worstMs, usualMs }) => factor * (worstMs - usualMs) >= allLinksMs)) return false;
+  if (otherLinks.some(({ worstMs, usualMs }) => !isSlow(allLinksMs, { usualMs: 0 }, worstMs - usualMs))) return false;
   return peerMachineCount(links.filter((link) => link.peerId === broker.brokerId && isSlow(link.worstMs, link, 0))) > 1;
 }
 
@@ -187,8 +190,9 @@ function peerMachineCount(links: readonly Link[]): number {
   return new Set(links.flatMap(({ machines }) => machines)).size - 1;
 }
 
-function isSlow(delayMs: number, { usualMs }: Delays, restMs: number): boolean {
-  return delayMs > floorMs && delayMs > factor * usualMs && delayMs - usualMs > factor * restMs;
+function isSlow(delayMs: number, { usualMs }: Pick<Delays, 'usualMs'>, restMs: number): boolean {
+  const beyondRestMs = factor * Math.min(restMs, floorMs) + overloadFactor * Math.max(0, restMs - floorMs);
+  return delayMs > floorMs && delayMs > factor * usualMs && delayMs - usualMs > beyondRestMs;
 }
 
 function isBusy(cluster: ClusterHealth, brokerId: number): boolean {
