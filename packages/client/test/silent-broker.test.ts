@@ -24,13 +24,13 @@ async function start(options: ConnectOptions = {}) {
       const brokers = fakes.map(({ address }, index) => ({
         nodeId: index + 1,
         ...address,
-        isDemoted: index === 0 && status === 'demoted',
       }));
       const partitions = [
         { errorCode: 0, partitionIndex: 0, leaderId, leaderEpoch: leaderId, replicaNodes: [1, 2], isrNodes: [1, 2] },
       ];
       return {
         controllerId: at + 1,
+        demotedBrokers: status === 'demoted' ? [1] : [],
         isUnconfirmed: state.unconfirmed.includes(at + 1),
         brokers: brokers.slice(status === 'fenced' ? 1 : 0),
         topics: (topics ?? [{ name: offsetsTopicName }]).map(({ name }) => ({

@@ -25,6 +25,8 @@ export interface AnyBrokerDependencies {
   readonly view: ClusterView;
   readonly connections: Connections;
   readonly watch: BrokerWatch;
+  /** Rejects for a connection that must not be used. */
+  admit(connection: BrokerConnection): Promise<void> | undefined;
 }
 
 /** Routes the requests that any broker can handle, away from brokers that are silent, slow or outdated. */
@@ -70,6 +72,7 @@ export class AnyBroker {
     let isOver = false;
     const ask = async (candidates: readonly SocketAddress[]): Promise<void> => {
       const connection = await this.#connect(candidates, (address) => this.#freeConnection(address));
+      await this.#dependencies.admit(connection);
       if (isOver) return;
       const { address, roundTripMs } = connection;
       const count = asked.push(address);
@@ -121,8 +124,11 @@ export class AnyBroker {
     const settled = new AbortController();
     const ignore = (): undefined => undefined;
     const late = delay(ports.clock, noResponseMs, settled.signal).then(ignore, ignore);
-    const query = async (address: SocketAddress) =>
-      (await connections.get(address, this.#freeConnection(address))).call(apis.metadata, request);
+    const query = async (address: SocketAddress) => {
+      const connection = await connections.get(address, this.#freeConnection(address));
+      await this.#dependencies.admit(connection);
+      return connection.call(apis.metadata, request);
+    };
     const brokers = this.#shuffled([...view.brokers.values()]).slice(0, maxBrokersToQuery);
     const quick = brokers.filter((address) => !this.#demoted.has(formatAddress(address)));
     const asked = quick.length > brokers.length / 2 ? quick : brokers;
@@ -160,7 +166,9 @@ export class AnyBroker {
     }
     if (metadata === undefined) return true;
     this.#avoidedUntilMs.delete(source);
-    this.#demoted = new Set(metadata.brokers.filter(({ isDemoted }) => isDemoted).map(formatAddress));
+    this.#demoted = new Set(
+      metadata.brokers.filter(({ nodeId }) => metadata.demotedBrokers?.includes(nodeId)).map(formatAddress),
+    );
     return true;
   }
 

@@ -97,10 +97,16 @@ export class ClusterLink {
       ping: (address) => this.#anyBroker.ping(address),
     });
     this.#connections = new Connections(settings, ports, this.watch);
-    this.#anyBroker = new AnyBroker(bootstrap, { ports, view, connections: this.#connections, watch: this.watch });
+    this.#anyBroker = new AnyBroker(bootstrap, {
+      ports,
+      view,
+      connections: this.#connections,
+      watch: this.watch,
+      admit: (connection) => this.admit?.(connection),
+    });
     this.#metadata = new MetadataLoader(
       async (request) => {
-        const response = await this.callAnyBroker(apis.metadata, request);
+        const response = await this.call('any', apis.metadata, request);
         return withoutStaleIds(this.view, response, (names) => this.#anyBroker.querySeveral(names));
       },
       (response) => {
@@ -112,6 +118,9 @@ export class ClusterLink {
     );
     this.metadataAge = new MetadataAge(settings, ports, () => this.#loadMetadata());
   }
+
+  /** Lets a subclass refuse the connections of requests to any broker, which do not pass through {@link connect}. */
+  protected admit?(connection: BrokerConnection): Promise<void>;
 
   async #loadMetadata(): Promise<void> {
     const { view } = this;

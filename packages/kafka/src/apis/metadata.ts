@@ -30,8 +30,6 @@ export const metadata = {
         host: { type: 'string', versions: '0+' },
         port: { type: 'int32', versions: '0+' },
         rack: { type: 'string', versions: '1+', nullable: '1+', default: null },
-        /** A StreamBus extension: the broker is slow, so requests that any broker can handle should go to another. */
-        isDemoted: { type: 'boolean', versions: '9+', tag: 10_000, tagged: '9+', default: false, optional: true },
       },
     },
     clusterId: { type: 'string', versions: '2+', nullable: '2+', default: null },
@@ -68,6 +66,8 @@ export const metadata = {
     errorCode: { type: 'int16', versions: '13+' },
     /** A StreamBus extension: the broker has lost its controller. Other brokers may know newer leaders. */
     isUnconfirmed: { type: 'boolean', versions: '9+', tag: 10_000, tagged: '9+', default: false, optional: true },
+    /** A StreamBus extension: these brokers are slow, so requests that any broker can handle should go to others. */
+    demotedBrokers: { type: 'array', items: 'int32', versions: '9+', tag: 10_001, tagged: '9+', optional: true },
   },
 } as const;
 

@@ -321,6 +321,8 @@ describe('the life of a connection', () => {
     expect(downs).toEqual([]);
     await clock.advance(1);
     expect(downs).toEqual(['silent: nothing arrived for 5000 ms']);
+    // The goodbye gets a second to leave.
+    await clock.advance(1000);
     expect([network.openEnds, clock.pendingTimers]).toEqual([0, 0]);
   });
 

@@ -3,7 +3,7 @@ import { Kafka, type Transaction } from '@streambus/kafkajs';
 import { expect, expectTypeOf, it } from 'vitest';
 import { routines } from '../src/sick/clients/calls.ts';
 import { consumers } from '../src/sick/clients/consumers.ts';
-import { summarize } from '../src/sick/delays.ts';
+import { summarize } from '../src/sick/incident/delays.ts';
 
 /** The methods that no routine and no consumer calls, by the reason. */
 const exempt = {

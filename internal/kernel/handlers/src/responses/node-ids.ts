@@ -11,7 +11,7 @@ const idsOfResponses = new Set([...ids, 'replicaId']);
 /** Fields with lists of node ids. */
 const idLists = new Set([
   ...['replicas', 'brokerIds', 'replicaNodes', 'isrNodes', 'offlineReplicas', 'from', 'to'],
-  ...['eligibleLeaderReplicas', 'lastKnownElr', 'addingReplicas', 'removingReplicas'],
+  ...['eligibleLeaderReplicas', 'lastKnownElr', 'addingReplicas', 'removingReplicas', 'demotedBrokers'],
 ]);
 /** Fields with broker messages that may contain a node id. User text is never changed. */
 const messages = new Set(['errorMessage', 'waitsFor', 'reason', 'problem']);

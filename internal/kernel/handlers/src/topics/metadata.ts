@@ -68,8 +68,12 @@ export function metadataHandler(services: Services): Handler<typeof apis.metadat
       // A request for all topics omits those that were deleted meanwhile.
       const topics = wantsAll ? wanted.topics.filter(({ name }) => store.state.topics.has(name ?? '')) : wanted.topics;
       const permitted = asked.includeTopicAuthorizedOperations;
+      const brokers = brokerEndpoints(services, context, (id) =>
+        services.lostBrokers.isListedFor(context.software, id),
+      );
       return {
-        brokers: describeBrokers(services, context),
+        brokers,
+        demotedBrokers: brokers.map(({ nodeId }) => nodeId).filter((id) => store.state.brokers.get(id)?.demotion),
         clusterId,
         controllerId: config.nodeId,
         isUnconfirmed: services.isolation?.isUnconfirmed === true,
@@ -80,13 +84,6 @@ export function metadataHandler(services: Services): Handler<typeof apis.metadat
       };
     },
   };
-}
-
-function describeBrokers(services: Services, context: RequestContext): MetadataResponseInput['brokers'] {
-  const { lostBrokers, store } = services;
-  return brokerEndpoints(services, context, (id) => lostBrokers.isListedFor(context.software, id)).map((endpoint) =>
-    store.state.brokers.get(endpoint.nodeId)?.demotion === undefined ? endpoint : { ...endpoint, isDemoted: true },
-  );
 }
 
 async function describableTopics(

@@ -6,6 +6,7 @@ import type { BrokerConfig } from './broker-config.ts';
  */
 export const addedSettings = [
   'adminPasswordReset',
+  'brokerDemotionMode',
   'configStrict',
   'deduplicationMaxIds',
   'deleteSchemasTopicEnable',

@@ -45,7 +45,7 @@ function respond(api: unknown, request: { readonly topics?: unknown }, knowledge
   if (api === apis.metadata)
     return {
       clusterId: knowledge.clusterId ?? 'source',
-      brokers: brokers.map((nodeId) => ({ nodeId })),
+      brokers: brokers.map((nodeId) => ({ nodeId, host: 'source', port: nodeId })),
       topics: request.topics === null ? topics : [],
     };
   const configs = [{ name: 'retention.ms', value: retentionMs, configSource: configSources.topic }];

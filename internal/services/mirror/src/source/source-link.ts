@@ -3,7 +3,6 @@ import { apis, type MetadataResponse } from '@streambus/kafka';
 import { formatAddress, type SocketAddress } from '@streambus/runtime';
 
 type Connection = Awaited<ReturnType<ClusterLink['connect']>>;
-type ConnectionId = Parameters<ClusterLink['connect']>[1];
 
 const noTopics = { topics: [], allowAutoTopicCreation: false };
 /** How many of the known brokers are asked whether the source cluster is still there. */
@@ -25,11 +24,16 @@ export class SourceLink extends ClusterLink {
     this.#bootstrap = bootstrap;
   }
 
-  override async connect(target: Target, connectionId?: ConnectionId): Promise<Connection> {
-    const connection = await super.connect(target, connectionId);
+  override async connect(...args: Parameters<ClusterLink['connect']>): Promise<Connection> {
+    const connection = await super.connect(...args);
+    await this.admit(connection, args[0]);
+    return connection;
+  }
+
+  protected override async admit(connection: Connection, target: Target = 'any'): Promise<void> {
     const clusterId = await this.#clusterIdOf(connection);
     this.#clusterId ||= clusterId;
-    if (!clusterId || clusterId === this.#clusterId) return connection;
+    if (!clusterId || clusterId === this.#clusterId) return;
     connection.close();
     if (typeof target === 'object' && 'coordinator' in target) this.forgetCoordinator(target.coordinator, target.key);
     this.#locating ??= this.#locate().finally(() => {

@@ -77,7 +77,7 @@ export async function readMetadata(transport: AdminTransport, names?: readonly s
     if (!topics.has(name) && !errors.has(name)) errors.set(name, omittedError(`cannot describe the topic ${name}`));
   }
   const brokers = response.brokers.toSorted((one, other) => one.nodeId - other.nodeId);
-  const demoted = response.brokers.filter(({ isDemoted }) => isDemoted).map(({ nodeId }) => nodeId);
+  const demoted = response.demotedBrokers ?? [];
   return {
     ...(demoted.length > 0 && { demoted }),
     clusterId: response.clusterId,

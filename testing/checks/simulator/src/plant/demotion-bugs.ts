@@ -40,8 +40,8 @@ export const demotionBugs: Readonly<Record<string, DemotionBug>> = {
     edits: [
       {
         file: 'internal/kernel/cluster/src/health/diagnosis.ts',
-        right: 'const factor = 3;',
-        wrong: 'const factor = 0;',
+        right: ' && delayMs > factor * usualMs && delayMs - usualMs > beyondRestMs',
+        wrong: '',
       },
     ],
   },

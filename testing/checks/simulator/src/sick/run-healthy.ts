@@ -14,7 +14,7 @@ import { pick } from '../setup/pick.ts';
 import { type HealthyKind, healthyKinds, type VictimKind } from '../setup/sick-kinds.ts';
 import { Applications } from './clients/applications.ts';
 import { topics } from './clients/calls.ts';
-import { drawIncident, Incident, incidentMs } from './incident.ts';
+import { drawIncident, Incident, incidentMs } from './incident/incident.ts';
 
 /** @returns what it has drawn */
 type HealthyCase = (target: FaultTarget, incident: Incident, applications: Applications) => Promise<string>;

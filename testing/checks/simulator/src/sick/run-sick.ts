@@ -8,8 +8,8 @@ import { type ProductReport, type ProductRunOptions, runOnStage } from '../produ
 import { type LastingFaultKind, lastingFaultKinds, type VictimKind } from '../setup/sick-kinds.ts';
 import { Applications, roundMs } from './clients/applications.ts';
 import { topics } from './clients/calls.ts';
-import { type Phases, type Sample, summarize } from './delays.ts';
-import { drawIncident, Incident, incidentMs } from './incident.ts';
+import { type Phases, type Sample, summarize } from './incident/delays.ts';
+import { drawIncident, Incident, incidentMs } from './incident/incident.ts';
 
 /** The longest delay of any call or record. Only an operator can help clients that do not reach a healthy broker. */
 const longestDelayMs: Readonly<Record<LastingFaultKind, number | undefined>> = {

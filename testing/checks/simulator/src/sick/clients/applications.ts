@@ -3,8 +3,8 @@ import { Kafka, logLevel } from '@streambus/kafkajs';
 import { rethrowProgrammingError, silentLogger } from '@streambus/runtime';
 import { streambus } from '../../product/clients/command.ts';
 import type { Program } from '../../product/clients/program.ts';
-import type { Sample } from '../delays.ts';
-import type { Incident } from '../incident.ts';
+import type { Sample } from '../incident/delays.ts';
+import type { Incident } from '../incident/incident.ts';
 import { type Caller, type Routine, routines, topics } from './calls.ts';
 import { type Consumer, consumers } from './consumers.ts';
 

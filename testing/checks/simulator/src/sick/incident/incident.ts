@@ -1,15 +1,15 @@
 import { assert } from '@streambus/runtime';
 import { createSeededRandom } from '@streambus/runtime/testing';
-import type { FaultTarget } from '../faults/lasting-faults.ts';
-import { Violation } from '../invariants/invariant.ts';
-import { Program } from '../product/clients/program.ts';
-import { Ledger } from '../product/model/ledger.ts';
-import { findTrouble } from '../product/run/audit.ts';
-import { chance, drawProductTraits, type ProductTraits } from '../product/setup/product-traits.ts';
-import type { Site } from '../product/stage/site.ts';
-import type { Stage } from '../product/stage/stage.ts';
-import { pick } from '../setup/pick.ts';
-import { type SickChoice, type VictimKind, victimKinds } from '../setup/sick-kinds.ts';
+import type { FaultTarget } from '../../faults/lasting-faults.ts';
+import { Violation } from '../../invariants/invariant.ts';
+import { Program } from '../../product/clients/program.ts';
+import { Ledger } from '../../product/model/ledger.ts';
+import { findTrouble } from '../../product/run/audit.ts';
+import { chance, drawProductTraits, type ProductTraits } from '../../product/setup/product-traits.ts';
+import type { Site } from '../../product/stage/site.ts';
+import type { Stage } from '../../product/stage/stage.ts';
+import { pick } from '../../setup/pick.ts';
+import { type SickChoice, type VictimKind, victimKinds } from '../../setup/sick-kinds.ts';
 
 export const incidentMs = 20_000;
 
