@@ -53,6 +53,7 @@ export function describeIsolation(brokerId: number, silentPeers: readonly number
     sinceMs: -1,
     partitions: [],
     summary: `broker ${brokerId} is isolated: it has lost the controller${peers && `, and gets no response from ${peers}`}`,
-    remedy: 'Check that the other brokers run, and the route and the firewall between their peer.listen addresses.',
+    remedy:
+      'Check that the other brokers run, and the route and the firewall between their peer.listen addresses. If they are connected, check its disk.',
   };
 }

@@ -36,8 +36,12 @@ export class DelayWindow {
   #shortestMs: number | undefined;
   readonly #countsFromMs: number;
 
-  /** @param countsFromMs - earlier delays only show what is usual */
-  constructor(countsFromMs: number) {
+  /**
+   * @param countsFromMs - earlier delays only show what is usual
+   * @param earlier - a window of the same part, whose usual delay is kept
+   */
+  constructor(countsFromMs: number, earlier?: DelayWindow) {
+    this.#shortestMs = earlier === undefined ? undefined : earlier.#shortestMs;
     this.#countsFromMs = countsFromMs;
   }
 

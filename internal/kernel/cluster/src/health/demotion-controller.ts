@@ -28,7 +28,7 @@ export interface DemotionControllerDependencies {
   readonly config: Pick<BrokerConfig, 'nodeId' | 'brokerDemotionMode'>;
   readonly node: Pick<RaftNode, 'status' | 'subscribe' | 'transferLeadership'>;
   readonly store: Pick<MetadataStore, 'state' | 'batch'>;
-  readonly health: Pick<PeerHealth, 'read' | 'suspect'>;
+  readonly health: Pick<PeerHealth, 'hasMeasured' | 'read' | 'suspect'>;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly stopping: AbortSignal;
@@ -88,9 +88,14 @@ export class DemotionController {
     this.#seen = demotion;
     if (demotion === undefined) return;
     this.#demotedMs = nowMs;
-    const cluster = this.#dependencies.health.read();
+    const { health } = this.#dependencies;
+    const cluster = health.read();
     const running = demoted.filter(({ status }) => status !== 'fenced');
-    if (running.length > 0 && running.every(({ brokerId }) => isWell(cluster, brokerId))) this.#wellSinceMs ??= nowMs;
+    if (
+      running.length > 0 &&
+      running.every(({ brokerId }) => health.hasMeasured(brokerId) && isWell(cluster, brokerId))
+    )
+      this.#wellSinceMs ??= nowMs;
     else this.#wellSinceMs = undefined;
   }
 

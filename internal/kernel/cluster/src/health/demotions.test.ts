@@ -152,6 +152,16 @@ it('compares a broker with its own past, unless its disk was sick from the start
   expect(await (await startCluster(slowDisk(2, 500))).run(8000)).toEqual(['2 demoted disk']);
 });
 
+it('keeps a broker demoted whose links are still slow after it was fenced', async () => {
+  const { run, store } = await startCluster();
+  const fault = slowLinks([2], () => 200);
+  await run(3000, fault);
+  await store.fenceBroker({ brokerId: 2, incarnation: 'a' });
+  await run(1000, fault);
+  await store.unfenceBroker({ brokerId: 2, incarnation: 'a' });
+  expect(await run(15_000, fault)).toEqual(['2 demoted network']);
+});
+
 it('takes a broker back in two steps, and waits twice as long after a relapse', async () => {
   const { run } = await startCluster();
   await run(3000, slowDisk(2));

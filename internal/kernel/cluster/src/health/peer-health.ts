@@ -53,6 +53,8 @@ export class PeerHealth {
   readonly peerHandler: PeerHandler<typeof probeHealth> = { api: probeHealth, handle: async () => this.#ownReport() };
   readonly #dependencies: PeerHealthDependencies;
   readonly #peers = new Map<number, Peer>();
+  /** The latest round trips to each registered broker. A fault that outlasts a fencing must not become usual. */
+  readonly #routes = new Map<number, { readonly hosts: string; readonly roundTrips: DelayWindow }>();
   readonly #stopping = new AbortController();
   #timer: Timer | undefined;
   #onTick: () => void = () => {};
@@ -85,6 +87,12 @@ export class PeerHealth {
       delayMs: sustainedMs + (reports.get(peerId)?.disk.sustainedMs ?? 0),
       silentMs,
     }));
+  }
+
+  /** False during a broker's warm-up, in which no fault would show. */
+  hasMeasured(brokerId: number): boolean {
+    const warmFromMs = this.#peers.get(brokerId)?.warmFromMs ?? Number.NEGATIVE_INFINITY;
+    return this.#dependencies.clock.monotonicMs() >= warmFromMs;
   }
 
   read(): ClusterHealth {
@@ -135,13 +143,15 @@ export class PeerHealth {
     this.#onTick();
   }
 
-  /** A broker that restarts or rejoins is measured afresh. */
+  /** A broker that restarts or rejoins warms up again. */
   #followBrokers(nowMs: number): void {
     const { config, store } = this.#dependencies;
     const { brokers } = store.state;
     const isProbed = (broker: Broker | undefined): broker is Broker =>
       broker?.status !== 'fenced' && highestLevelOf(broker) >= demotionsFromLevel;
-    if (config.brokerDemotionMode === 'off' || !isProbed(brokers.get(config.nodeId))) {
+    const isOff = config.brokerDemotionMode === 'off';
+    for (const id of this.#routes.keys()) if (isOff || !brokers.has(id)) this.#routes.delete(id);
+    if (isOff || !isProbed(brokers.get(config.nodeId))) {
       this.#peers.clear();
       return;
     }
@@ -151,9 +161,13 @@ export class PeerHealth {
     }
     for (const [id, broker] of brokers) {
       if (id === config.nodeId || this.#peers.has(id) || !isProbed(broker)) continue;
+      const hosts = broker.endpoints.map(({ host }) => host).join();
+      const route = this.#routes.get(id);
+      const roundTrips = new DelayWindow(nowMs + warmUpMs, route?.hosts === hosts ? route.roundTrips : undefined);
+      this.#routes.set(id, { hosts, roundTrips });
       this.#peers.set(id, {
         incarnation: broker.incarnation,
-        roundTrips: new DelayWindow(nowMs + warmUpMs),
+        roundTrips,
         warmFromMs: nowMs + warmUpMs,
         probedMs: Number.NEGATIVE_INFINITY,
         isProbing: false,

@@ -12,6 +12,8 @@ interface View {
   /** The controller that the connected brokers report. */
   theirs?: number;
   areMute?: boolean;
+  /** Of nine committed entries. */
+  applied?: number;
 }
 
 /** Broker 1, whose lease has just ended. */
@@ -24,7 +26,14 @@ function start(view: View) {
   const report = { controllerId: view.theirs, lastContactMs: new Map() };
   const isolation = new Isolation({
     node: {
-      status: () => ({ nodeId: 1, leader: view.leader ?? 0, members: { voters: view.voters ?? [1, 2, 3] } }) as never,
+      status: () =>
+        ({
+          nodeId: 1,
+          commit: 9,
+          applied: view.applied ?? 9,
+          leader: view.leader ?? 0,
+          members: { voters: view.voters ?? [1, 2, 3] },
+        }) as never,
     },
     contact,
     contacts: {
@@ -87,4 +96,16 @@ it('stays unconfirmed if the majority is lost after it has continued alone', asy
   view.exited = [2, 3];
   await clock.advance(1000);
   expect(isolation.state).toBe('unconfirmed');
+});
+
+it('sends clients away if its metadata is stuck, but not while that advances or is complete', async () => {
+  const { view, clock, isolation } = start({ leader: 2, connected: [2, 3] });
+  await clock.advance(2000);
+  for (const applied of [1, 2, 3]) {
+    expect([isolation.state, isolation.isBehind]).toEqual(['unconfirmed', false]);
+    view.applied = applied;
+    await clock.advance(800);
+  }
+  await clock.advance(800);
+  expect([isolation.state, isolation.isBehind]).toEqual(['isolated', true]);
 });

@@ -10,13 +10,16 @@ import type { ContactReport, PeerContacts } from './peer-contacts.ts';
 /**
  * - `confirmed`: the broker has its lease from the controller.
  * - `unconfirmed`: the lease has ended, so other brokers may lead its partitions.
- * - `isolated`: it also cannot reach the controller, or enough voters to elect one without it.
+ * - `isolated`: it also cannot reach the controller, or enough voters to elect one without it; or its metadata is stuck.
  * - `no-majority`: it knows that there is no controller, which could have replaced it.
  */
 type IsolationState = 'confirmed' | 'unconfirmed' | 'isolated' | 'no-majority';
 
 /** Isolation takes two checks in a row. The controller elects new leaders between them, and a paused broker reconnects. */
 const checkIntervalMs = 100;
+
+/** Checks without progress after which the metadata is stuck. Time would also count a pause of the process. */
+const stuckChecks = 10;
 
 /**
  * The age at which a client's connection is closed. It is short at first, because librdkafka may need two closed
@@ -54,6 +57,8 @@ export class Isolation {
   /** Applies while the lease has ended. */
   #state: Exclude<IsolationState, 'confirmed'> = 'unconfirmed';
   #wasCutOff = false;
+  /** For how many checks in a row committed metadata has waited behind this index. */
+  #stall = { applied: -1, checks: 0 };
   /** Set from the first isolation until the lease is renewed. */
   #isolatedSinceMs: number | undefined;
   #reports: ReadonlyMap<number, ContactReport> = new Map();
@@ -75,6 +80,11 @@ export class Isolation {
     return state === 'unconfirmed' || state === 'isolated';
   }
 
+  /** Whether the lease has ended because committed metadata is not applied, as with a hung disk. */
+  get isBehind(): boolean {
+    return this.#dependencies.contact.isLost && this.#stall.checks >= stuckChecks;
+  }
+
   stop(): void {
     this.#timer?.cancel();
   }
@@ -85,6 +95,7 @@ export class Isolation {
     else {
       this.#enter('unconfirmed');
       this.#wasCutOff = false;
+      this.#stall.checks = 0;
       this.#isolatedSinceMs = undefined;
       this.#reports = new Map();
     }
@@ -92,11 +103,14 @@ export class Isolation {
   }
 
   #checkWithoutLease(): void {
-    const { elections, server, peers, clock } = this.#dependencies;
+    const { node, elections, server, peers, clock } = this.#dependencies;
     const controller = this.#locateController();
     if (controller !== 'connected') void this.#survey();
     const isCutOff = controller === 'beyond-reach' || controller === 'possibly-beyond-reach';
-    const isIsolated = isCutOff && this.#wasCutOff;
+    const { commit, applied } = node.status();
+    const isStalled = controller === 'connected' && applied < commit && applied === this.#stall.applied;
+    this.#stall = { applied, checks: isStalled ? this.#stall.checks + 1 : 0 };
+    const isIsolated = (isCutOff && this.#wasCutOff) || this.isBehind;
     this.#wasCutOff = isCutOff;
     if (!isIsolated) {
       // A majority that is lost now may have replaced this broker while it was isolated.
@@ -143,7 +157,7 @@ export class Isolation {
     const { server, logger } = this.#dependencies;
     if (state === 'isolated') {
       logger.warn(
-        {},
+        { isMetadataStuck: this.isBehind },
         'this broker is cut off from the controller: it closes client connections, so that clients ask other brokers',
       );
     } else if (this.#state === 'isolated') {

@@ -28,7 +28,7 @@ export interface BrokerServices extends Coordinators {
   readonly delegationTokens?: DelegationTokens | undefined;
   readonly elections: Pick<PendingElections, 'settled' | 'isLost'>;
   /** Undefined for a single broker. */
-  readonly isolation?: Pick<Isolation, 'state' | 'isUnconfirmed'> | undefined;
+  readonly isolation?: (Pick<Isolation, 'state' | 'isUnconfirmed'> & { readonly isBehind?: boolean }) | undefined;
   readonly lostBrokers: LostBrokers;
   readonly topicConfigs: TopicConfigs;
   readonly brokerConfigs: BrokerConfigs;
