@@ -108,6 +108,11 @@ it.each<[string, Conditions, string[]]>([
   ['a slow disk', slowDisk(2, 80), ['2 demoted disk']],
   ['a hanging disk', slowDisk(2, never), ['2 demoted disk']],
   ['the slow disk of a busy leader', { ...slowDisk(2), ...loadOn2('noteServed') }, ['2 demoted disk']],
+  [
+    'the slow disk of a broker that writes a little more',
+    { ...slowDisk(2), load: (id, own) => own.noteWritten(id === 2 ? 2e5 : 0) },
+    ['2 demoted disk'],
+  ],
   ['the slow disk of the controller', slowDisk(1), ['3 controller', '1 demoted disk']],
   ['slow links', slowLinks([2], () => 200), ['2 demoted network']],
   ['links that stall', slowLinks([2], (nowMs) => 400 - (nowMs % 450)), ['2 demoted network']],
@@ -160,6 +165,23 @@ it('keeps a broker demoted whose links are still slow after it was fenced', asyn
   await run(1000, fault);
   await store.unfenceBroker({ brokerId: 2, incarnation: 'a' });
   expect(await run(15_000, fault)).toEqual(['2 demoted network']);
+});
+
+it('does not blame the other end of a link to a demoted broker', async () => {
+  const { run } = await startCluster();
+  expect(
+    await run(
+      3000,
+      slowLinks([2, 3], () => never),
+    ),
+  ).toEqual(['3 demoted link']);
+  // Its reports now reach the controller only now and then.
+  expect(
+    await run(
+      20_000,
+      slowLinks([3], () => 1500),
+    ),
+  ).toEqual([]);
 });
 
 it('takes a broker back in two steps, and waits twice as long after a relapse', async () => {

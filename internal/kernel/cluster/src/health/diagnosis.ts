@@ -48,6 +48,8 @@ const cutAfterMs = 2000;
 
 /** A broker is busy if its load is above this, and half as much again as that of every broker on another machine. */
 const busyFrom = { writtenBytesPerSecond: 250_000, servedBytesPerSecond: 5_000_000 };
+/** Less can fill a link, but not a healthy disk. */
+const busyDiskBytesPerSecond = 5_000_000;
 /** The floor for a busy broker, whose load a demotion would only move to the next. */
 const busyFloorMs = 1000;
 
@@ -87,7 +89,10 @@ export function isWell(cluster: ClusterHealth, brokerId: number): boolean {
   const comparison = broker && compare(cluster, linksOf(cluster), broker);
   if (comparison === undefined) return false;
   const { report, links, restMs } = comparison;
-  return !losesPackets(comparison) && ![report.disk, ...links].some((part) => isSlow(part.frequentMs, part, restMs));
+  // Noise elsewhere must not end the demotion of a broker that is as slow as before.
+  return (
+    !losesPackets(comparison) && ![report.disk, ...links].some((part) => isSlow(part.frequentMs, part, restMs / 2))
+  );
 }
 
 function linksOf({ brokers, reports }: ClusterHealth): readonly Link[] {
@@ -142,7 +147,9 @@ function diagnoseDisk(
   if (!isSlow(disk.sustainedMs, disk, restMs)) return undefined;
   // A slow event loop also delays the completion of writes, by several of its turns.
   const isLoopSlow = lateMs * 2 * factor > disk.sustainedMs;
-  const isExcused = isLoopSlow ? isBusy(cluster, brokerId) : hasMost(cluster, brokerId, 'writtenBytesPerSecond');
+  const isDiskBusy =
+    report.writtenBytesPerSecond > busyDiskBytesPerSecond && hasMost(cluster, brokerId, 'writtenBytesPerSecond');
+  const isExcused = isLoopSlow ? isBusy(cluster, brokerId) : isDiskBusy;
   if (isExcused && disk.sustainedMs < busyFloorMs) return undefined;
   const symptom = isLoopSlow && lateMs > floorMs ? 'process' : 'disk';
   return { brokerId, symptom, delayMs: Math.round(disk.sustainedMs), restMs: Math.round(restMs) };
@@ -159,9 +166,16 @@ function diagnoseLinks(cluster: ClusterHealth, comparison: Comparison): Suspect 
   if (losesPackets(comparison) && !isBusy(cluster, brokerId))
     return { ...found, delayMs: Math.round(report.allLinksMs) };
   const delayOf = (link: Link): number => (link.isCut ? link.silentMs : link.sustainedMs);
+  // A sick broker's reports arrive late, and it is no candidate meanwhile. That must not leave the blame to its peer.
+  const isOtherEndSuspect = (link: Link): boolean => {
+    const otherId = link.brokerId === brokerId ? link.peerId : link.brokerId;
+    const isDemoted = cluster.brokers.some((other) => other.brokerId === otherId && other.demotion !== undefined);
+    return isDemoted || (!link.isCut && !cluster.reports.has(otherId));
+  };
   const slow = links.find(
     (link) =>
       isSlow(delayOf(link), link, restMs) &&
+      !isOtherEndSuspect(link) &&
       (delayOf(link) >= busyFloorMs || !(isBusy(cluster, link.brokerId) || isBusy(cluster, link.peerId))),
   );
   if (slow === undefined) return undefined;
@@ -178,12 +192,12 @@ function losesPackets({ broker, report: { allLinksMs }, links, otherLinks, restM
 }
 
 /**
- * Chooses between the ends of a bad link: the one that is demoted already, then the one whose other links have had
+ * Chooses between the ends of a bad link: the one whose other links have had
  * delays too, then the one that is not the controller.
  */
 function rankOf({ controllerId }: ClusterHealth, { broker, links, restMs }: Comparison): number {
   const hasOtherDelays = peerMachineCount(links.filter((link) => isSlow(link.worstMs, link, restMs))) > 1;
-  return (broker.demotion ? 4 : 0) + (hasOtherDelays ? 2 : 0) + (broker.brokerId === controllerId ? 0 : 1);
+  return (hasOtherDelays ? 2 : 0) + (broker.brokerId === controllerId ? 0 : 1);
 }
 
 function peerMachineCount(links: readonly Link[]): number {
