@@ -157,3 +157,15 @@ describe('a retried read', () => {
     expect([read.state, later.state, contexts.length]).toEqual(['STOPPED rejected', 'STOPPED rejected', 2]);
   });
 });
+
+it('keeps a confirmed round for its other readers when one aborts', async () => {
+  const { reads, answer } = rig();
+  const abort = new AbortController();
+  const [aborted, kept] = [reads.wait(abort.signal), reads.wait(undefined)];
+  reads.ask();
+  answer(0, 7);
+  abort.abort();
+  await expect(aborted).rejects.toMatchObject({ code: 'RAFT_NODE_ABORTED' });
+  reads.release(logIndex(7));
+  expect(await kept).toBe(7);
+});

@@ -148,6 +148,8 @@ export class ReadBarriers {
   #drop(reader: Reader): void {
     this.#removeReader(reader);
     for (const { readers } of this.#confirmed) readers.delete(reader);
+    // While a hung disk applies nothing, they would pile up.
+    this.#confirmed = this.#confirmed.filter(({ readers }) => readers.size > 0);
   }
 
   #requireCapacity(): void {
