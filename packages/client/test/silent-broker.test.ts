@@ -1,12 +1,12 @@
-import { apis, encodeRecordBatch, offsetsTopicName } from '@streambus/kafka';
+import { apis, encodeRecordBatch, errorCodes, offsetsTopicName } from '@streambus/kafka';
 import { formatAddress, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryNetwork, createSeededRandom } from '@streambus/runtime/testing';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { ClusterLink } from '../src/cluster/cluster-link.ts';
 import { type ClientPorts, type Cluster, type ConnectOptions, createCluster } from '../src/index.ts';
 import { readOptions } from '../src/support/options/check-options.ts';
 import { FakeCluster, topicId } from './support/fake-cluster.ts';
-import { forever } from './support/real-cluster.ts';
+import { collect, forever } from './support/real-cluster.ts';
 
 /** Three brokers in virtual time. The victim is the only bootstrap address, and leads until it is fenced or demoted. */
 async function start(options: ConnectOptions = {}) {
@@ -240,4 +240,50 @@ it('sends nothing of its own while brokers respond', async () => {
   await clock.until(send(cluster, 'b'));
   await clock.advance(20_000);
   expect(fakes.flatMap(({ requests }) => requests)).toMatchObject([{ api: 'Produce' }]);
+});
+
+it('does not send the first admin read to an unconfirmed broker', async () => {
+  const { clock, cluster, fakes, victim, state } = await start();
+  Object.assign(state, { victim: 'fenced', unconfirmed: [1] });
+  const results = [
+    { user: 'ann', errorCode: 0, errorMessage: null, credentialInfos: [{ mechanism: 1, iterations: 4096 }] },
+  ];
+  for (const fake of fakes)
+    fake.override(apis.describeUserScramCredentials, () => ({
+      throttleTimeMs: 0,
+      errorMessage: null,
+      errorCode: 0,
+      results: fake === victim ? [] : results,
+    }));
+  expect(await clock.until(cluster.admin.users())).toMatchObject([{ user: 'ann' }]);
+});
+
+it.for([
+  [
+    'the latest records of orders may be missing',
+    (cluster: Cluster) => collect(cluster.read('orders', { until: 'end' })),
+  ],
+  [
+    'the topic orders may no longer exist',
+    (cluster: Cluster) => cluster.admin.createTopic('orders', { ifNotExists: true }),
+  ],
+] as const)('warns that %s, and fails with strict', async ([consequence, call]) => {
+  using emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  const run = async (strict: boolean): Promise<void> => {
+    const { clock, cluster, fakes, state } = await start({ strict, timeoutMs: 2000 });
+    state.unconfirmed = [1, 2, 3];
+    const partitions = [{ partitionIndex: 0, errorCode: 0, offset: 0 }];
+    for (const fake of fakes) {
+      fake.override(apis.listOffsets, () => ({ isUnconfirmed: true, topics: [{ name: 'orders', partitions }] }));
+      fake.override(apis.createTopics, () => ({
+        topics: [{ name: 'orders', errorCode: errorCodes.TOPIC_ALREADY_EXISTS }],
+      }));
+    }
+    await clock.until<unknown>(call(cluster));
+  };
+  await expect(run(true)).rejects.toThrow(consequence);
+  await run(false);
+  expect(emitWarning.mock.calls).toEqual([
+    [expect.stringContaining(consequence), 'StreamBusWarning', 'SB_UNCONFIRMED'],
+  ]);
 });

@@ -66,17 +66,23 @@ export const manageQueueApi: ServiceApi<QueueService> = defineApi({
     const lookup = context.partitions.lookup(name, index);
     if (lookup.kind !== 'leading') return refused(lookupError(context, lookup, name, index));
     const { partition } = lookup;
-    const configs = context.store.state.topics.get(name)?.configs;
-    if (configs === undefined || !isQueue(configs)) return refused('INVALID_REQUEST', `${name} is not a queue`);
+    const topic = context.store.state.topics.get(name);
+    if (topic === undefined || !isQueue(topic.configs)) return refused('INVALID_REQUEST', `${name} is not a queue`);
     const { mirroredBy } = partition.settings;
     if (mirroredBy !== undefined && isChange(action))
       return refused('POLICY_VIOLATION', `${name} is read-only while the mirror ${mirroredBy} copies it`);
     const writeOnly = isOnlyOwn ? `${client.principal.type}:${client.principal.name}` : undefined;
     const result = await (await load()).execute(partition, action, state, { ...request, showsCompleted }, writeOnly);
     if (result === 'TOPIC_AUTHORIZATION_FAILED') return lacksRead(action, name, id);
-    return typeof result === 'string'
-      ? refused(result)
-      : { errorCode: errorCode('NONE'), counts: [], jobs: [], ...result };
+    if (typeof result === 'string') return refused(result);
+    // A successor may have the job. The jobs that are here stay readable, because the majority may be lost instead.
+    const isAbsent = action === 'get' && id !== null && result.jobs?.length === 0;
+    if (isAbsent && context.isolation?.isUnconfirmed && topic.partitions[index]?.replicas.length !== 1)
+      return refused(
+        'NOT_LEADER_OR_FOLLOWER',
+        'the broker has lost contact with the controller, and cannot tell whether the job exists',
+      );
+    return { errorCode: errorCode('NONE'), counts: [], jobs: [], ...result };
   },
 });
 

@@ -1,4 +1,6 @@
+import { apis } from '@streambus/kafka';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
+import { reportUnconfirmed } from '../cluster/unconfirmed.ts';
 import { checkTopicName } from '../records/topics/topic.ts';
 import { ClientError, invalid } from '../support/errors/client-error.ts';
 import { adoptTopic, extendRetention } from './adopt-topic.ts';
@@ -107,7 +109,7 @@ async function createOrAdopt(link: ClusterLink, topic: NewTopic, ifNotExists: bo
   const attempt = creationAttempt([topic], optionsOf(link));
   let deletedId: string | undefined;
   try {
-    await change(link, `create the topic ${name}`, attempt);
+    await change(link, `create the topic ${name}`, ifNotExists ? confirmingExistence(link, name, attempt) : attempt);
     deletedId = attempt.earlierIdOf(name);
   } catch (thrown) {
     const exists = kafkaErrorOf(thrown) === 'TOPIC_ALREADY_EXISTS';
@@ -122,6 +124,17 @@ async function createOrAdopt(link: ClusterLink, topic: NewTopic, ifNotExists: bo
   if (deletedId !== undefined) await awaitRemoval(link, name, deletedId);
   // The topic was created, so a slow metadata propagation is not an error.
   await link.topic(name, { newTopicMs: link.settings.requestTimeoutMs });
+}
+
+/** An isolated broker still has the topics that were deleted without it. */
+function confirmingExistence(link: ClusterLink, name: string, attempt: TopicAttempt): TopicAttempt {
+  return async (transport, mayBeApplied) => {
+    const errors = await attempt(transport, mayBeApplied);
+    if (kafkaErrorOf(errors.get(name)) !== 'TOPIC_ALREADY_EXISTS' || link.view.brokers.size < 2) return errors;
+    const { isUnconfirmed } = await transport.call('controller', apis.metadata, { topics: [] });
+    if (isUnconfirmed) reportUnconfirmed(link, `the topic ${name} may no longer exist`);
+    return errors;
+  };
 }
 
 async function requireExisting(link: ClusterLink, name: string, refusal: unknown): Promise<void> {

@@ -1,7 +1,15 @@
+import { apis } from '@streambus/kafka';
 import { fallbackTo } from '@streambus/runtime';
 import type { ClusterLink, Target } from '../cluster/cluster-link.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import type { AdminTransport } from './operations/transport.ts';
+
+/** Their responses do not show that a broker is isolated. Metadata does, and leads a new client to another broker. */
+const unmarkedReads: ReadonlySet<number> = new Set(
+  [apis.describeAcls, apis.describeClientQuotas, apis.describeConfigs, apis.describeUserScramCredentials].map(
+    ({ key }) => key,
+  ),
+);
 
 /**
  * Repeats operations while they throw retriable errors, until the client's timeout. Before each retry, the coordinators
@@ -25,7 +33,9 @@ export function withRetries<T>(
       // An attempt that has outlasted the timeout must not take its next step.
       if (isOver) return Promise.reject(new ClientError('CLIENT_TIMEOUT', `cannot ${what} after its timeout`));
       used.push(target);
-      return link.call(target, api, request, limits);
+      const send = () => link.call(target, api, request, limits);
+      const needsMetadata = target === 'any' && link.view.brokers.size === 0 && unmarkedReads.has(api.key);
+      return needsMetadata ? link.call('any', apis.metadata, { topics: [] }).then(send) : send();
     },
   };
   const result = link.retry(what, () => attempt(transport, mayBeApplied), {

@@ -335,7 +335,7 @@ export class BrokerConnection implements WatchedConnection {
     const advice = this.#watcher?.onFailure(this.address) ?? '';
     const isClosedByPeer = !isTimeout(thrown) && this.#abandonReason === undefined;
     if (!this.#isTrusted && isClosedByPeer && this.#settings.sasl === undefined) {
-      const message = `${this.address} closed the connection at the first request; it may require authentication (option sasl)`;
+      const message = `${this.address} closed the connection at the first request; it may require authentication (option sasl), or be cut off from its cluster`;
       return new ConnectionError('CLIENT_LOGIN', message, { ...options, problem: 'needsSasl' });
     }
     const message = `${this.address} did not respond to ${api.name}: ${this.#abandonReason ?? toError(thrown).message}${advice}`;

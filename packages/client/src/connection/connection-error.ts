@@ -65,7 +65,7 @@ const tlsDiagnoses: readonly (readonly [RegExp, ...Diagnosis])[] = [
   ],
   [/CERT_HAS_EXPIRED/, 'otherTls', 'has a certificate that has expired, or whose CA certificate has'],
   [/CERT_NOT_YET_VALID/, 'otherTls', 'has a certificate that is not valid yet; compare the clocks'],
-  [/TLS_TIMEOUT/, 'otherTls', 'did not complete the TLS handshake; it may not use TLS'],
+  [/TLS_TIMEOUT/, 'otherTls', 'did not complete the TLS handshake in time; it may be overloaded, or may not use TLS'],
   [/wrong version number|packet length too long/, 'hasNoTls', 'does not use TLS: omit the option tls'],
   [/before secure TLS connection/, 'hasNoTls', 'closed the connection during the TLS handshake; it may not use TLS'],
   [

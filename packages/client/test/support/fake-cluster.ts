@@ -40,6 +40,7 @@ export class FakeCluster {
   readonly overrides = new Map<string, (request: unknown) => object | 'drop' | undefined>();
   #listener: Listener | undefined;
   readonly #sequences = new Map<string, number>();
+  readonly #served = new Set<Api>(served);
   #topicId = topicId;
   #producers = 0;
   #isHanging = false;
@@ -74,6 +75,7 @@ export class FakeCluster {
   }
 
   override<A extends Api>(api: A, respond: (request: RequestOf<A>) => ResponseInputOf<A> | 'drop' | undefined): void {
+    this.#served.add(api);
     this.overrides.set(api.name, respond as (request: unknown) => object | 'drop' | undefined);
   }
 
@@ -101,7 +103,7 @@ export class FakeCluster {
   }
 
   #respond(api: Api, request: unknown): object {
-    if (api === apis.apiVersions) return { errorCode: 0, apiKeys: apiVersionsRows(served) };
+    if (api === apis.apiVersions) return { errorCode: 0, apiKeys: apiVersionsRows([...this.#served]) };
     if (api === apis.metadata) return this.#metadata(request as RequestOf<typeof apis.metadata>);
     if (api === apis.initProducerId)
       return { throttleTimeMs: 0, errorCode: 0, producerId: 1000 + this.#producers++, producerEpoch: 0 };

@@ -77,7 +77,13 @@ export async function readHealth(
   timeoutMs: number,
 ): Promise<HealthResponse> {
   const address = toDialAddress(described);
-  const connection = { ...given, connectTimeout: timeoutMs, contactTimeout: timeoutMs, requestTimeout: timeoutMs };
+  const connection = {
+    ...given,
+    connectTimeout: timeoutMs,
+    contactTimeout: timeoutMs,
+    requestTimeout: timeoutMs,
+    onUnconfirmed: undefined,
+  };
   try {
     // An earlier version closes the connection at every unknown request. A broker that crashes or is isolated does it once.
     const report = (await requestHealth(address, connection)) ?? (await requestHealth(address, connection));

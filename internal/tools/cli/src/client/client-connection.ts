@@ -11,4 +11,9 @@ export interface ClientConnection {
   readonly contactTimeout?: number;
   /** Default: neither TLS nor authentication. */
   readonly security?: ClientSecurity;
+  /**
+   * If set, a bootstrap broker that has lost the controller is replaced by a broker that it advertises. It is called
+   * if none of those has the controller either. Unset for a connection to one particular broker.
+   */
+  readonly onUnconfirmed?: ((problem: string) => void) | undefined;
 }

@@ -5,6 +5,7 @@ import { type Command, Option } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import { addAliases } from '../options/kafka-options.ts';
+import { warn } from '../output/warning.ts';
 import { readSecurity, type SecurityOptions } from '../security/read-security.ts';
 import type { ClientConnection } from './client-connection.ts';
 import { choosePassword } from './first-contact.ts';
@@ -94,12 +95,17 @@ export async function readConnection(options: ConnectionOptions, context: CliCon
     const message = `${source} ${JSON.stringify(address)} is not an address; allowed: HOST:PORT, or several separated by commas, such as ${defaultBootstrap}`;
     throw new CliError('CLI_USAGE', message);
   }
+  let hasWarned = false;
   const connection = {
     clientId: `streambus-cli-${randomUuid(nodeRandom).slice(0, 8)}`,
     bootstrapBrokers,
     connectTimeout: 5000,
     requestTimeout: 30_000,
     security,
+    onUnconfirmed(problem: string) {
+      if (!hasWarned) warn(context, problem, 'SB_UNCONFIRMED');
+      hasWarned = true;
+    },
   };
   return untrimmedPassword === undefined ? connection : choosePassword(connection, untrimmedPassword);
 }

@@ -5,7 +5,7 @@ import { fallbackTo, rethrowProgrammingError } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { CliError } from '../base/errors.ts';
 import type { ClientConnection } from './client-connection.ts';
-import { contactBroker, requireBroker } from './first-contact.ts';
+import { contactCluster, requireBroker } from './first-contact.ts';
 import { describeFailure, openBroker } from './open-broker.ts';
 import { isRead, unlessLost } from './silent-brokers.ts';
 
@@ -26,23 +26,28 @@ export class Endpoint {
   /** The beginning of error messages. */
   readonly what: string;
   readonly #given: ClientConnection;
+  readonly #confirmWithinMs: number | undefined;
   /** By address. */
   readonly #idle = new Map<string, BrokerConnection>();
   /** Tried last, so that a broker that goes silent delays a long command only once. */
   readonly #failed = new Set<string>();
   #reached: Promise<ClientConnection> | undefined;
 
-  constructor(connection: ClientConnection, what: string) {
+  /** @param confirmWithinMs - see {@link contactCluster} */
+  constructor(connection: ClientConnection, what: string, confirmWithinMs?: number) {
+    this.#confirmWithinMs = confirmWithinMs;
     this.#given = connection;
     this.what = what;
   }
 
   /** The connection, with the SASL mechanism that works. @throws CliError that describes each address */
   connection(): Promise<ClientConnection> {
-    this.#reached ??= contactBroker(this.#given, this.what).then(({ connection, address, broker }) => {
-      this.#release(address, broker);
-      return connection;
-    });
+    this.#reached ??= contactCluster(this.#given, this.what, this.#confirmWithinMs).then(
+      ({ connection, address, broker }) => {
+        this.#release(address, broker);
+        return connection;
+      },
+    );
     return this.#reached;
   }
 
@@ -54,7 +59,7 @@ export class Endpoint {
     const addresses = connection.bootstrapBrokers.toSorted((one, other) => rank(one) - rank(other));
     for (const [index, address] of addresses.entries()) {
       const sent = this.#send(address, connection, api, request, limits);
-      const remaining = { ...connection, bootstrapBrokers: addresses.slice(index) };
+      const remaining = { ...connection, bootstrapBrokers: addresses.slice(index), onUnconfirmed: undefined };
       const isOvertaken = async () => (await requireBroker(remaining, this.what)).bootstrapBrokers[0] !== address;
       let result = await (index < addresses.length - 1 && isRead(api, request) ? unlessLost(sent, isOvertaken) : sent);
       if (result === undefined) {

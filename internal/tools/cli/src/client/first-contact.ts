@@ -1,9 +1,9 @@
 import { type BrokerConnection, ConnectionError } from '@streambus/client/connection';
-import { apis } from '@streambus/kafka';
-import { fallbackTo, rethrowProgrammingError } from '@streambus/runtime';
+import { apis, type MetadataResponse } from '@streambus/kafka';
+import { delay, fallbackTo, rethrowProgrammingError } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import type { SaslMechanism } from '@streambus/security';
-import { isLoopback, parseSocketAddress } from '@streambus/settings';
+import { formatSocketAddress, isLoopback, parseSocketAddress } from '@streambus/settings';
 import { CliError } from '../base/errors.ts';
 import type { ClientSecurity } from '../security/client-security.ts';
 import type { ClientConnection } from './client-connection.ts';
@@ -18,6 +18,9 @@ const headStartMs = 250;
 const metadataVersion = 1;
 /** The lowest version with the field `isUnconfirmed`. */
 const taggedMetadataVersion = 9;
+/** For each step of a connection to an advertised broker. After a lost majority, every command waits this long. */
+const advertisedTimeoutMs = 1000;
+const confirmationBackoffMs = 300;
 
 /**
  * Connects to all addresses at once and authenticates, without the client's retries, so that a mistake shows at once.
@@ -27,7 +30,7 @@ const taggedMetadataVersion = 9;
  * @throws CliError if no Kafka broker responds; the message describes each address
  */
 export async function requireBroker(connection: ClientConnection, what: string): Promise<ClientConnection> {
-  const contact = await contactBroker(connection, what);
+  const contact = await contactCluster(connection, what);
   contact.broker.close();
   return contact.connection;
 }
@@ -58,17 +61,72 @@ interface Contact {
   readonly connection: ClientConnection;
   readonly address: string;
   readonly broker: BrokerConnection;
-  /** Whether it says that it has lost the controller. It is asked only if there are other addresses. */
-  readonly isUnconfirmed: boolean;
+  /** Undefined if nothing depends on it. */
+  readonly metadata?: MetadataResponse;
 }
 
-/** Like {@link requireBroker}, and leaves the connection open for the caller to close. */
+/**
+ * Like {@link contactBroker}, but leaves a broker that has lost the controller, whose metadata may be stale. If there is
+ * no better one, as after a lost majority, that broker is returned with its connection closed.
+ *
+ * @param confirmWithinMs - refuses such a broker instead, after retrying for this long
+ */
+export async function contactCluster(
+  connection: ClientConnection,
+  what: string,
+  confirmWithinMs?: number,
+): Promise<Contact> {
+  const endMs = nodeClock.monotonicMs() + (confirmWithinMs ?? 0);
+  for (; ; await delay(nodeClock, confirmationBackoffMs)) {
+    const first = await contactBroker(connection, what);
+    if (!first.metadata?.isUnconfirmed || connection.onUnconfirmed === undefined) return first;
+    // An isolated broker serves only new connections.
+    first.broker.close();
+    const other = await contactAdvertised(first.metadata, connection);
+    if (other !== undefined) return other;
+    const problem = `${first.address} has lost contact with the controller, so its data may be out of date; see "streambus cluster status"`;
+    if (confirmWithinMs === undefined) {
+      connection.onUnconfirmed(problem);
+      return first;
+    }
+    if (nodeClock.monotonicMs() >= endMs) throw new CliError('CLI_FAILED', `${what}: ${problem}`);
+  }
+}
+
+/** Returns the fastest broker of the same cluster that has contact with the controller. */
+async function contactAdvertised(
+  { brokers, clusterId }: MetadataResponse,
+  given: ClientConnection,
+): Promise<Contact | undefined> {
+  const quick = { ...given, connectTimeout: advertisedTimeoutMs, contactTimeout: advertisedTimeoutMs };
+  const attempts = brokers.map((broker) => contactAddress(formatSocketAddress(broker), quick));
+  const confirmed = attempts.map(async (attempt) => {
+    const { metadata, address } = await attempt;
+    if (metadata?.clusterId === clusterId && !metadata.isUnconfirmed) return attempt;
+    throw new Error(`${address} does not know the controller of this cluster`);
+  });
+  const found = await Promise.any(confirmed).catch(fallbackTo(undefined));
+  closeOthers(attempts, found);
+  if (found === undefined) return undefined;
+  const { security = {} } = found.connection;
+  return { ...found, connection: { ...given, security, bootstrapBrokers: withFirst(found.address, given) } };
+}
+
+function closeOthers(attempts: readonly Promise<Contact>[], kept: Contact | undefined): void {
+  for (const attempt of attempts) attempt.then((other) => other === kept || other.broker.close()).catch(() => {});
+}
+
+function withFirst(address: string, { bootstrapBrokers }: ClientConnection): string[] {
+  return [...new Set([address, ...bootstrapBrokers])];
+}
+
+/** Connects to one of the bootstrap addresses, and leaves the connection open for the caller to close. */
 export async function contactBroker(connection: ClientConnection, what: string): Promise<Contact> {
   const attempts = connection.bootstrapBrokers.map((address) => contactAddress(address, connection));
   try {
     const first = await firstInOrder(attempts);
-    for (const attempt of attempts) attempt.then((other) => other === first || other.broker.close()).catch(() => {});
-    const bootstrapBrokers = [...new Set([first.address, ...connection.bootstrapBrokers])];
+    closeOthers(attempts, first);
+    const bootstrapBrokers = withFirst(first.address, connection);
     return { ...first, connection: { ...first.connection, bootstrapBrokers } };
   } catch (thrown) {
     const failures: readonly unknown[] = (thrown as AggregateError).errors;
@@ -97,7 +155,7 @@ async function firstInOrder(attempts: readonly Promise<Contact>[]): Promise<Cont
   try {
     for (const attempt of attempts) {
       const reached = await Promise.race([attempt, late.promise]).catch(fallbackTo(undefined));
-      if (reached?.isUnconfirmed === false) return reached;
+      if (reached !== undefined && !reached.metadata?.isUnconfirmed) return reached;
     }
     return fastest;
   } finally {
@@ -109,17 +167,16 @@ async function contact(address: string, connection: ClientConnection): Promise<C
   const { contactTimeout: timeoutMs = responseTimeoutMs } = connection;
   const broker = await openBroker(address, connection, timeoutMs);
   const hasChoice =
-    connection.bootstrapBrokers.length > 1 &&
+    (connection.bootstrapBrokers.length > 1 || connection.onUnconfirmed !== undefined) &&
     broker.versionOf(apis.metadata, taggedMetadataVersion) === taggedMetadataVersion;
   // A broker that requires authentication responds to ApiVersions, and closes the connection at the next request.
-  if (!hasChoice && connection.security?.credentials !== undefined)
-    return { connection, address, broker, isUnconfirmed: false };
+  if (!hasChoice && connection.security?.credentials !== undefined) return { connection, address, broker };
   const limits = { version: hasChoice ? taggedMetadataVersion : metadataVersion, timeoutMs };
-  const { isUnconfirmed } = await broker.call(apis.metadata, { topics: [] }, limits).catch((thrown) => {
+  const metadata = await broker.call(apis.metadata, { topics: [] }, limits).catch((thrown) => {
     broker.close();
     throw thrown;
   });
-  return { connection, address, broker, isUnconfirmed: isUnconfirmed === true };
+  return { connection, address, broker, metadata };
 }
 
 /** Connects to one address, and tries mechanisms until authentication succeeds. @throws ClientError */

@@ -21,6 +21,8 @@ export interface GroupSourceOptions {
   readonly onSkipped: OnWarning;
   /** Receives a message about records that were written out, but whose offsets `close` could not commit. */
   readonly onUncommitted: OnWarning;
+  /** Called if a leader may have been replaced, so that the topic may have further records. */
+  readonly onUnconfirmed?: (topic: string) => void;
 }
 
 /** Records are written together up to this number. */
@@ -41,7 +43,8 @@ export async function createGroupSource(options: GroupSourceOptions): Promise<Re
   const ends = new Map<string, ReadonlyMap<number, number>>();
   for (const topic of exitOnEnd ? topics : []) {
     const all = (cluster.view.topic(topic)?.partitions ?? []).map(({ index }) => index);
-    ends.set(topic, await findPlaces(cluster, topic, all, { timestamp: edges.end, isolationLevel }));
+    const onUnconfirmed = () => options.onUnconfirmed?.(topic);
+    ends.set(topic, await findPlaces(cluster, topic, all, { timestamp: edges.end, isolationLevel, onUnconfirmed }));
   }
   const endOf = (topic: string, partition: number): number => ends.get(topic)?.get(partition) ?? 0;
   const consumer = new GroupConsumer(cluster, new Subscription(topics), {

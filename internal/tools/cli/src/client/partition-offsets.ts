@@ -28,6 +28,8 @@ export interface StartDependencies {
   readonly isolationLevel: number;
   /** Receives a message about requested records that no longer exist. */
   readonly notice: OnWarning;
+  /** Called if a leader may have been replaced, so that the topic may have further records. */
+  readonly onUnconfirmed?: (topic: string) => void;
   /** Finds where the last records of each partition begin. */
   readonly findLast: (topic: string, ranges: readonly Range[], records: number) => Promise<ReadonlyMap<number, number>>;
 }
@@ -47,7 +49,11 @@ export async function findStarts(
   const partitions =
     only === undefined ? (cluster.view.topic(topic)?.partitions ?? []).map(({ index }) => index) : [only];
   const find = (timestamp: number): Promise<ReadonlyMap<number, number>> =>
-    findPlaces(cluster, topic, partitions, { timestamp, isolationLevel });
+    findPlaces(cluster, topic, partitions, {
+      timestamp,
+      isolationLevel,
+      onUnconfirmed: () => parts.onUnconfirmed?.(topic),
+    });
   const [starts, ends] = await Promise.all([find(edges.beginning), find(edges.end)]);
   const ranges = partitions.map((partition) => ({
     partition,

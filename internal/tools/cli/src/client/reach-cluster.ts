@@ -2,6 +2,7 @@ import { brokerTimeoutMs, readHealth, toDialAddress } from './broker-problems.ts
 import type { ClientConnection } from './client-connection.ts';
 import { describeCluster } from './cluster-description.ts';
 import type { ClusterDescription } from './described-cluster.ts';
+import { requireBroker } from './first-contact.ts';
 import { type CommandTransport, createTransport, MissingControllerError } from './transport.ts';
 
 export interface ReachedCluster {
@@ -17,9 +18,13 @@ export interface ReachedCluster {
  * all others as lost, and the operator might recover a cluster that is running.
  */
 export async function reachCluster(connection: ClientConnection, what: string): Promise<ReachedCluster> {
-  const first = await describeThrough(connection, what);
-  if (first.cluster.waitsFor === null) return first;
   const { bootstrapBrokers } = connection;
+  // The description itself reports a missing controller.
+  const reached = await requireBroker({ ...connection, onUnconfirmed() {} }, what);
+  const first = await describeThrough(reached, what);
+  if (first.cluster.waitsFor === null)
+    return { ...first, isBootstrapIsolated: reached.bootstrapBrokers.some((each) => !bootstrapBrokers.includes(each)) };
+  // A broker can lose the controller before its lease ends.
   const advertised = first.cluster.brokers.flatMap(({ address }) => (address === '' ? [] : toDialAddress(address)));
   const addresses = [...new Set([...bootstrapBrokers, ...advertised])];
   const responses = await Promise.all(addresses.map((address) => readHealth(connection, address, brokerTimeoutMs)));
@@ -31,7 +36,7 @@ export async function reachCluster(connection: ClientConnection, what: string): 
 }
 
 async function describeThrough(connection: ClientConnection, what: string): Promise<ReachedCluster> {
-  const transport = createTransport(connection, what, { brokerTimeoutMs });
+  const transport = createTransport({ ...connection, onUnconfirmed: undefined }, what, { brokerTimeoutMs });
   const cluster = await describeCluster(transport).catch((thrown: unknown) => {
     // The broker has lost the controller meanwhile, and now describes what it knows.
     if (thrown instanceof MissingControllerError) return describeCluster(transport);

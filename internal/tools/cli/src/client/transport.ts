@@ -24,14 +24,19 @@ export interface CommandTransport extends AdminTransport {
  *
  * @param what - the beginning of error messages
  * @param options - `returnsErrorsOf`: an API whose refusals the caller explains, so they are returned as responses.
- *   `brokerTimeoutMs`: for each step of connecting to a broker other than the bootstrap broker
+ *   `brokerTimeoutMs`: for each step of connecting to a broker other than the bootstrap broker.
+ *   `needsConfirmation`: refuses a broker with stale metadata, for a command that succeeds if it finds nothing to change
  */
 export function createTransport(
   connection: ClientConnection,
   what: string,
-  options: { readonly returnsErrorsOf?: Api; readonly brokerTimeoutMs?: number } = {},
+  options: {
+    readonly returnsErrorsOf?: Api;
+    readonly brokerTimeoutMs?: number;
+    readonly needsConfirmation?: true | undefined;
+  } = {},
 ): CommandTransport {
-  const bootstrap = new Endpoint(connection, what);
+  const bootstrap = new Endpoint(connection, what, options.needsConfirmation && electionMs);
   const { brokerTimeoutMs: timeoutMs } = options;
   const direct =
     timeoutMs === undefined ? connection : { ...connection, connectTimeout: timeoutMs, contactTimeout: timeoutMs };
@@ -45,7 +50,8 @@ export function createTransport(
     if (broker === undefined) throw new CliError('CLI_FAILED', `${what}: broker ${id} is not running`);
     const address = formatSocketAddress(broker);
     const endpoint =
-      endpoints.get(address) ?? new Endpoint({ ...direct, bootstrapBrokers: [address] }, `${what} of broker ${id}`);
+      endpoints.get(address) ??
+      new Endpoint({ ...direct, bootstrapBrokers: [address], onUnconfirmed: undefined }, `${what} of broker ${id}`);
     endpoints.set(address, endpoint);
     return endpoint;
   };
@@ -105,6 +111,8 @@ const retriable = [
   'CONCURRENT_TRANSACTIONS',
 ];
 const retryTimeoutMs = 15_000;
+/** Longer than the election of a controller takes. */
+const electionMs = 5000;
 const backoffMs = 300;
 /** Longer than almost any call takes. */
 const slowAfterMs = 2000;

@@ -99,7 +99,9 @@ function defineAdd(command: Command, context: CliContext): void {
         'SB_ACL_LITERAL_STAR',
       );
     }
-    const transport = createTransport(await readConnection(options, context), 'cannot add ACLs');
+    const transport = createTransport(await readConnection(options, context), 'cannot add ACLs', {
+      needsConfirmation: true,
+    });
     await createAcls(transport, rules).catch(failAs('cannot add ACLs'));
     printResult(context, options, rules, formatRules(rules));
     const note = await noteOnRules(transport, principal);
@@ -147,7 +149,7 @@ function defineRemove(command: Command, context: CliContext): void {
     if (filters.some((filter) => Object.values(filter).every((value) => value === undefined)))
       throw new CliError('CLI_USAGE', 'this would remove every ACL; name a user or a resource');
     const connection = await readConnection(options, context);
-    const transport = createTransport(connection, 'cannot remove ACLs');
+    const transport = createTransport(connection, 'cannot remove ACLs', { needsConfirmation: true });
     const findMatches = async () => inOrder(await findRules(transport, filters).catch(failAs('cannot remove ACLs')));
     if (options.dryRun) {
       const rules = await findMatches();

@@ -38,7 +38,16 @@ export async function openSource(
       if (problem !== undefined) notice(toWarning(problem), 'SB_OPEN_TRANSACTION');
     }
     const onSkipped = hasEnd(options) ? onProblem : notice;
-    const common = { cluster, topics, isolationLevel, checkCrcs, exitOnEnd, stop, notice, onSkipped };
+    const unconfirmed = new Set<string>();
+    const onUnconfirmed = (topic: string): void => {
+      if (!exitOnEnd || unconfirmed.has(topic)) return;
+      unconfirmed.add(topic);
+      onProblem(
+        `a leader of ${topic} has lost contact with the controller, so the latest records may be missing`,
+        'SB_UNCONFIRMED',
+      );
+    };
+    const common = { cluster, topics, isolationLevel, checkCrcs, exitOnEnd, stop, notice, onSkipped, onUnconfirmed };
     return group === undefined
       ? await createPartitionSource({ ...common, partition, from, until, ...lookupsOf(reached) })
       : await createGroupSource({

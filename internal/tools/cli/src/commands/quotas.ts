@@ -96,7 +96,9 @@ function defineRemove(command: Command, context: CliContext): void {
   command.action(async (user: string | undefined, options: CommonOptions) => {
     const entity = requireEntity(readEntity(user, options));
     const given = keys.filter((key) => readOption(options, key) !== undefined);
-    const transport = createTransport(await readConnection(options, context), 'cannot remove quotas');
+    const transport = createTransport(await readConnection(options, context), 'cannot remove quotas', {
+      needsConfirmation: true,
+    });
     const current = (await listQuotas(transport, entity)).find((quota) => isSame(quota, entity));
     const stored = keys.filter((key) => current?.values[key] !== undefined);
     const removed = given.length === 0 ? stored : stored.filter((key) => given.includes(key));

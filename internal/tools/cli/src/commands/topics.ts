@@ -76,7 +76,9 @@ function defineCreate(command: Command, context: CliContext): void {
 
 /** Creates nothing unless the broker accepts every topic. */
 async function create(names: readonly string[], options: CreateOptions, context: CliContext): Promise<void> {
-  const transport = createTransport(await readConnection(options, context), `cannot create ${names.join(', ')}`);
+  const transport = createTransport(await readConnection(options, context), `cannot create ${names.join(', ')}`, {
+    needsConfirmation: options.ifNotExists,
+  });
   const isKept = ({ error }: RefusedTopic): boolean => options.ifNotExists === true && error === 'TOPIC_ALREADY_EXISTS';
   const known = await createTopics(transport, names, options, { validateOnly: true });
   const problems = known.filter((topic) => !isKept(topic));
@@ -143,7 +145,9 @@ function defineDelete(command: Command, context: CliContext): void {
 
 /** Deletes nothing unless every topic exists. */
 async function deleteAll(names: readonly string[], options: DeleteOptions, context: CliContext): Promise<void> {
-  const transport = createTransport(await readConnection(options, context), `cannot delete ${names.join(', ')}`);
+  const transport = createTransport(await readConnection(options, context), `cannot delete ${names.join(', ')}`, {
+    needsConfirmation: options.ifExists,
+  });
   const isGone = ({ error }: RefusedTopic): boolean =>
     options.ifExists === true && error === 'UNKNOWN_TOPIC_OR_PARTITION';
   const missing = await findMissingTopics(transport, names);

@@ -116,7 +116,9 @@ function defineRemove(command: Command, context: CliContext): void {
   addCommonOptions(command);
   command.action(async (names: readonly string[], options: RemoveOptions) => {
     const connection = await readConnection(options, context);
-    const transport = createTransport(connection, `cannot remove ${names.join(', ')}`);
+    const transport = createTransport(connection, `cannot remove ${names.join(', ')}`, {
+      needsConfirmation: options.ifExists,
+    });
     const users = await (options.ifExists === true ? listUsers(transport, names) : requireUsers(transport, names));
     const present = users.map(({ user }) => user);
     const lockout = await noteOnRemoval(transport, present);

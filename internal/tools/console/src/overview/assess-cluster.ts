@@ -33,7 +33,8 @@ export function assessBrokers(findings: Findings, cluster: ClusterFacts): void {
   if (down.length > 0) {
     findings.add('warning', {
       summary: `No response from ${named('broker', down)}`,
-      remedy: 'Start the broker again, or check its network. Its log says why it stopped.',
+      remedy:
+        'If the broker is running, check its disk and its network. Otherwise start it; its log says why it stopped.',
       section: 'cluster',
     });
   }

@@ -37,10 +37,11 @@ export class InitialEnds {
     return this.#ends.size === 0;
   }
 
-  /** @throws ClientError */
-  async find(partitions: readonly number[]): Promise<void> {
+  /** @param onUnconfirmed - may throw a retriable error, to wait for a confirmed end @throws ClientError */
+  async find(partitions: readonly number[], onUnconfirmed: () => void): Promise<void> {
     this.#ends = await findEnds(this.#link, this.#topic.name, partitions, this.#isolationLevel, undefined, {
       onUnconfirmed: () => {
+        onUnconfirmed();
         this.areConfirmed = false;
       },
     });

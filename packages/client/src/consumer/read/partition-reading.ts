@@ -1,6 +1,7 @@
 import { defer, fallbackTo, warnOnce } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
+import { reportUnconfirmed } from '../../cluster/unconfirmed.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
 import type { Topic } from '../../records/topics/topic.ts';
 import { onAbort } from '../../support/options/on-abort.ts';
@@ -212,7 +213,10 @@ export class PartitionReading implements RecordSource {
       // Catching up includes the records that were acknowledged behind an open transaction.
       const isolationLevel = this.#options.uncommitted === true || this.#listener !== undefined ? 0 : 1;
       const ends = new InitialEnds(link, view, isolationLevel, () => this.#reader.fetcher.wake());
-      await ends.find(chosen);
+      await ends.find(chosen, () => {
+        // A table reports this as its age.
+        if (until === 'end') reportUnconfirmed(link, `the latest records of ${name} may be missing`);
+      });
       this.#ends = ends;
       await this.#checkStartOffsets(chosen, ends);
     }

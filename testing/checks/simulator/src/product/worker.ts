@@ -11,7 +11,8 @@ const { subject = 'product', planted, wantsTrace, choice } = workerData as Produ
 Error.stackTraceLimit = wantsTrace ? 10 : 0;
 // Workers report lost locks and unreachable brokers as process warnings, and every run has those.
 process.removeAllListeners('warning').on('warning', (warning) => {
-  if (warning.name !== 'ClientError') console.warn(warning);
+  const isUnconfirmed = 'code' in warning && warning.code === 'SB_UNCONFIRMED';
+  if (warning.name !== 'ClientError' && !isUnconfirmed) console.warn(warning);
 });
 let loaded: string[] = [];
 replaceAdapters((url) => loaded.push(url));

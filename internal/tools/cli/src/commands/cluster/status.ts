@@ -68,7 +68,7 @@ async function showStatus(options: StatusOptions, context: CliContext): Promise<
   requireDiskSpace(disks);
   if (options.check === true) requireHealthy({ ...status, unknownBudgets, unknownDisks });
   if (isBootstrapIsolated) {
-    const message = `${connection.bootstrapBrokers.join(',')} cannot reach the controller, so this status is from another broker; other commands need a different --bootstrap`;
+    const message = `${connection.bootstrapBrokers.join(',')} cannot reach the controller, so this status is from another broker`;
     throw new CliError('CLI_FAILED', message);
   }
 }
@@ -105,7 +105,8 @@ function formatAbsentVoters(brokers: ClusterDescription['brokers']): string {
   if (absent.length === 0) return '';
   const spare = voters.length - absent.length - (Math.floor(voters.length / 2) + 1);
   return `voters of the metadata quorum that are down: ${absent.join(', ')}. The quorum tolerates ${spare > 0 ? `${spare} more failure` : 'no further failure'}.
-Start them, or remove those that are lost: "streambus cluster remove ID --move" gives the vote to a learner, if there is one.\n`;
+Start them, or remove those that are lost: "streambus cluster remove ID --move" gives the vote to a learner, if there is one.
+If one is running, check its disk and its network.\n`;
 }
 
 const shownTopics = 5;

@@ -32,7 +32,9 @@ export function defineDelete(command: Command, context: CliContext): void {
   addConnectionOptions(command);
   command.action(async (args: readonly string[], options: DeleteOptions) => {
     const names = theGroups(args, options);
-    const transport = createTransport(await readConnection(options, context), 'cannot delete groups');
+    const transport = createTransport(await readConnection(options, context), 'cannot delete groups', {
+      needsConfirmation: options.ifExists,
+    });
     const { found, missing, describeMissing } = await findGroups(transport, names);
     const [first] = missing;
     if (first !== undefined && options.ifExists !== true) {

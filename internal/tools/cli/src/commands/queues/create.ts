@@ -28,7 +28,9 @@ export function defineCreate(command: Command, context: CliContext): void {
   addCommonOptions(command);
   command.action(async (queue: string, options: CreateOptions) => {
     const what = `cannot create the queue ${queue}`;
-    const transport = createTransport(await readConnection(options, context), what);
+    const transport = createTransport(await readConnection(options, context), what, {
+      needsConfirmation: options.ifNotExists,
+    });
     const config = [...(options.config ?? []), [queueSettings.enable, 'true'] as const];
     const refused = await createTopics(transport, [queue], { ...options, config }, { validateOnly: false });
     const created = refused.length === 0;

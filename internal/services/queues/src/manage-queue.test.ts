@@ -1,0 +1,31 @@
+import { errorCodes, queueActions } from '@streambus/kafka';
+import { expect, it } from 'vitest';
+import { manageQueueApi } from './manage-queue.ts';
+
+it.each([
+  { isUnconfirmed: true, replicas: [1, 2], jobs: [], error: 'NOT_LEADER_OR_FOLLOWER' },
+  { isUnconfirmed: true, replicas: [1, 2], jobs: [{}], error: 'NONE' },
+  { isUnconfirmed: true, replicas: [1], jobs: [], error: 'NONE' },
+  { isUnconfirmed: false, replicas: [1, 2], jobs: [], error: 'NONE' },
+] as const)(
+  'reports a job as absent only if no successor can have it: %j',
+  async ({ isUnconfirmed, replicas, jobs, error }) => {
+    const topic = { configs: new Map([['streambus.queue.enable', 'true']]), partitions: [{ replicas }] };
+    const context = {
+      isolation: { isUnconfirmed },
+      store: { state: { topics: new Map([['mail', topic]]) } },
+      partitions: { lookup: () => ({ kind: 'leading', partition: { settings: {} } }) },
+    };
+    const call = {
+      context,
+      allows: () => true,
+      client: { apiVersion: 2 },
+      load: () => ({ execute: () => ({ jobs }) }),
+    };
+    const request = { action: queueActions.indexOf('get'), topic: 'mail', partition: 0, state: 0, id: 'a' };
+    expect(await manageQueueApi.handle(request as never, call as never)).toMatchObject({
+      errorCode: errorCodes[error],
+      jobs,
+    });
+  },
+);
