@@ -87,6 +87,11 @@ it('the status names an isolated broker, also when it is the only address given'
   await expect.poll(() => run('cluster demote 1'), waitOptions).toMatchObject(failure('while broker 0 is down'));
   expect(await through(1)('cluster demote 0')).toMatchObject(failure('broker 0 is down'));
   expect(await get(0, '/health/cluster')).toEqual([503, expect.stringContaining('broker 0 is isolated')]);
+  expect(await through(1)('topics create fresh --replicas 1')).toMatchObject({ code: 0 });
+  await expect
+    .poll(() => through(0)('topics list'), waitOptions)
+    .toEqual({ code: 0, stdout: expect.stringContaining('fresh'), stderr: '' });
+  expect(await through(1)('topics delete fresh --yes')).toMatchObject({ code: 0 });
   expect(await get(1, '/health/cluster')).toEqual([503, expect.stringContaining('broker 0 is fenced')]);
   expect((await get(0, '/metrics'))[1]).toContain('\nstreambus_isolated 1');
   isZeroCutOff = false;

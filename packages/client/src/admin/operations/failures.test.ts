@@ -48,6 +48,16 @@ describe('a partial failure', () => {
     expect(kafkaErrorOf(errors.get(1))).toBe('COORDINATOR_NOT_AVAILABLE');
   });
 
+  it('of a group list ignores an unreachable broker only if it coordinates nothing', async () => {
+    const partitions = [{ partitionIndex: 0, leaderId: 0, replicaNodes: [0, 1, 2] }];
+    const topics = [{ errorCode: 0, name: '__consumer_offsets', partitions }];
+    const transport = transportOf((broker) => {
+      if (broker === undefined) return { errorCode: 0, brokers: [0, 1, 2].map((nodeId) => ({ nodeId })), topics };
+      return broker === 2 ? { errorCode: errorCodes.COORDINATOR_LOAD_IN_PROGRESS } : down();
+    });
+    expect([...(await listGroups(transport)).errors.keys()].sort()).toEqual([0, 2]);
+  });
+
   it('gives each partition an offset or an error', async () => {
     const found = orders({ partitionIndex: 0, errorCode: 0, offset: 5 });
     const transport = transportOf((broker) => (broker === 0 ? found : down()));

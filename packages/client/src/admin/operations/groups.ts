@@ -2,7 +2,7 @@ import { apis, errorCodes, offsetsTopicName } from '@streambus/kafka';
 import type { Target } from '../../cluster/cluster-link.ts';
 import { protocolError } from '../../support/errors/protocol-error.ts';
 import { readMetadata } from './metadata.ts';
-import { type Errors, inBatches, ResultCollector, requireSuccess } from './results.ts';
+import { type Errors, inBatches, kafkaErrorOf, ResultCollector, requireSuccess } from './results.ts';
 import type { AdminTransport } from './transport.ts';
 
 export interface GroupRef {
@@ -34,8 +34,8 @@ export interface GroupList {
 /** Lists the groups that the user may describe. @param brokers - default: all */
 export async function listGroups(transport: AdminTransport, brokers?: readonly number[]): Promise<GroupList> {
   const results = new ResultCollector<number, readonly ListedGroup[]>();
-  const relieved = new Set<number>();
-  const brokerIds = brokers ?? (await findCoordinators(transport, results.errors, relieved));
+  const idle = new Map<number, { readonly isDemoted: boolean }>();
+  const brokerIds = brokers ?? (await findCoordinators(transport, results.errors, idle));
   const protocolTypes = new Map<string, string>();
   const listAt = async (broker: number): Promise<void> => {
     const response = await transport.call({ broker }, apis.listGroups, { statesFilter: [], typesFilter: [] });
@@ -49,8 +49,12 @@ export async function listGroups(transport: AdminTransport, brokers?: readonly n
     }));
     results.values.set(broker, groups);
   };
-  const asked = brokerIds.filter((broker) => !relieved.has(broker));
+  // A demoted broker is not worth waiting for.
+  const asked = brokerIds.filter((broker) => !idle.get(broker)?.isDemoted);
   await Promise.all(asked.map((broker) => results.attempt([broker], () => listAt(broker))));
+  // A drained broker may be unreachable. One that responds with an error may have just become a coordinator.
+  for (const broker of idle.keys())
+    if (kafkaErrorOf(results.errors.get(broker)) === undefined) results.errors.delete(broker);
   const groups = [...results.values.values()].flat().sort((one, other) => (one.group < other.group ? -1 : 1));
   return { groups, protocolTypes, brokerIds, errors: results.errors };
 }
@@ -59,12 +63,12 @@ export async function listGroups(transport: AdminTransport, brokers?: readonly n
  * Returns all brokers. No broker lists the groups in a partition of the offsets topic that has no leader, so the
  * replicas of such a partition get an error. Only a user that may describe that topic can know this.
  *
- * @param relieved - gets the demoted brokers that coordinate no group, and are not worth waiting for
+ * @param idle - gets the brokers that coordinate no group
  */
 export async function findCoordinators(
   transport: AdminTransport,
   errors: Map<number, Error>,
-  relieved?: Set<number>,
+  idle?: Map<number, { readonly isDemoted: boolean }>,
 ): Promise<readonly number[]> {
   // A request that names the topic would be refused for other users, and appear in the audit log.
   const { brokers, topics, demoted = [] } = await readMetadata(transport);
@@ -78,8 +82,9 @@ export async function findCoordinators(
     const why = `partition ${partition} of ${offsetsTopicName} has no leader`;
     errors.set(broker, unavailable(`cannot list the groups of broker ${broker}`, why));
   }
-  for (const id of demoted)
-    if (partitions.length > 0 && partitions.every(({ leader }) => leader !== id)) relieved?.add(id);
+  for (const id of brokers.keys())
+    if (partitions.length > 0 && !errors.has(id) && partitions.every(({ leader }) => leader !== id))
+      idle?.set(id, { isDemoted: demoted.includes(id) });
   return [...brokers.keys()];
 }
 

@@ -61,7 +61,11 @@ async function run(options: SettingsOptions, context: CliContext): Promise<void>
     const problem = down.includes(options.broker) ? 'is not running' : 'is not a member of the cluster';
     throw new CliError('CLI_FAILED', `cannot show the settings of broker ${options.broker}: it ${problem}`);
   }
-  const settings = await readAll(transport, running.filter(isSelected));
+  const settings = await readAll(transport, running.filter(isSelected), (id, thrown) => {
+    // The change has been made, so a broker that clients cannot reach must not fail the command.
+    if (changes.length === 0 || !(thrown instanceof CliError)) throw thrown;
+    advise(context, `broker ${id} did not report its own settings, so they are not shown`, 'SB_PARTIAL_RESULT');
+  });
   for (const id of down.filter(isSelected))
     advise(context, `broker ${id} is not running, so its own settings are not shown`, 'SB_PARTIAL_RESULT');
   printResult(context, options, settings, formatSettings(settings));
@@ -75,10 +79,15 @@ async function checkRemovals(transport: CommandTransport, { unset, broker }: Set
   for (const key of unset) requireRemovable(key, stored?.map((setting) => setting.key) ?? unset);
 }
 
-async function readAll(transport: CommandTransport, brokers: readonly number[]): Promise<readonly DynamicSetting[]> {
+async function readAll(
+  transport: CommandTransport,
+  brokers: readonly number[],
+  onFailure: (broker: number, thrown: unknown) => undefined,
+): Promise<readonly DynamicSetting[]> {
   const settings = [...(await readDynamicSettings(transport))];
   for (const id of brokers) {
-    settings.push(...(await readDynamicSettings(transport, id)).filter(({ broker }) => broker === id));
+    const own = await readDynamicSettings(transport, id).catch((thrown) => onFailure(id, thrown));
+    settings.push(...(own ?? []).filter(({ broker }) => broker === id));
   }
   return settings;
 }
