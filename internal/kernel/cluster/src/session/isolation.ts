@@ -3,7 +3,6 @@ import { apis } from '@streambus/kafka';
 import type { RaftNode } from '@streambus/raft-node';
 import type { Clock, Logger, Timer } from '@streambus/runtime';
 import type { KafkaServer } from '@streambus/server';
-import type { PendingElections } from '../quorum/pending-elections.ts';
 import type { ControllerContact } from './controller-contact.ts';
 import type { ContactReport, PeerContacts } from './peer-contacts.ts';
 
@@ -41,7 +40,7 @@ export interface IsolationDependencies {
   readonly node: Pick<RaftNode, 'status'>;
   readonly contact: Pick<ControllerContact, 'isLost' | 'remainingMs'>;
   readonly contacts: Pick<PeerContacts, 'isConnected' | 'exited' | 'survey'>;
-  readonly elections: Pick<PendingElections, 'endWaits'>;
+  readonly elections: { endWaits(): void };
   readonly server: Pick<KafkaServer, 'limitConnectionAge'>;
   readonly peers: Pick<PeerRpc, 'failOpenRequests'>;
   readonly clock: Clock;
