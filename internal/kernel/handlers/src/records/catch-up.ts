@@ -16,7 +16,10 @@ export async function catchUpWithElections({
   store,
   partitions,
   stopping,
-}: Pick<BrokerServices, 'store' | 'partitions' | 'stopping'>): Promise<boolean> {
+  isolation,
+}: Pick<BrokerServices, 'store' | 'partitions' | 'stopping' | 'isolation'>): Promise<boolean> {
+  // The client's connection would be closed before the timeout.
+  if (isolation?.state === 'isolated') return false;
   const barrier = store.read({ barrier: true, timeoutMs, signal: stopping });
   if ((await untilAborted(barrier, stopping).catch(fallbackTo(undefined))) === undefined) return false;
   // The partitions apply changes of the metadata over several turns.

@@ -29,6 +29,9 @@ const settlesAfterUs = 3_000_000;
 const serviceLimitUs = 2_000_000;
 const auditLimitUs = 10_000_000;
 
+/** A broker can still be demoted for delays of this age, so an earlier calm is not yet convergence. */
+const delaysCountForUs = 2_000_000;
+
 /** Damage that was not found earlier shows when everything is read in the end, and is healed within this time. */
 const repairLimitUs = 20_000_000;
 const readAgainAfterUs = 250_000;
@@ -46,6 +49,7 @@ const deliveredWithinUs = 8_000_000;
 export async function awaitBrokerConvergence(parts: BrokerConvergenceParts): Promise<number> {
   const { world, configuration, trace } = parts;
   const beganUs = world.nowUs;
+  await world.run(delaysCountForUs);
   const isQuick = await runUntilConverged(parts, beganUs + electionsTakeUs(configuration));
   const limitMs = convergenceLimitMs(configuration) + wayBackMs(parts.checker);
   const converged = isQuick || (await helpOffline(parts, beganUs + limitMs * 1000));
