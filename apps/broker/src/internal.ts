@@ -25,7 +25,7 @@ export {
   mirrorActions,
 } from '@streambus/broker-api';
 export { buildWholeProgram, type CliContext, runProgram } from '@streambus/cli';
-export { type Quorum, startControllerTasks } from '@streambus/cluster';
+export { loadPeerWatch, type Quorum, startControllerTasks } from '@streambus/cluster';
 export { loadDelayService } from '@streambus/delays/service';
 export { type BrokerServices, metadataHandler } from '@streambus/handlers';
 export type { MetricsSources } from '@streambus/monitoring';

@@ -1,11 +1,12 @@
 import {
   BrokerSession,
   type DataDirectory,
+  loadPeerWatch,
   type PeerContacts,
   type PeerSecurity,
+  type PeerWatch,
   ProgressMonitor,
   type Quorum,
-  SessionMonitor,
   sharedMachineOf,
   startControllerTasks,
   startMetadataLevelUpgrades,
@@ -23,6 +24,8 @@ export interface Member {
   readonly dataDirectory: DataDirectory;
   readonly quorum: Quorum;
   readonly session: BrokerSession;
+  /** Undefined for a single broker. */
+  readonly peerWatch: PeerWatch | undefined;
 }
 
 /**
@@ -80,22 +83,22 @@ export async function register(
   );
   closers.add(() => session.stop());
   await session.register();
-  return { dataDirectory, quorum, session };
+  return { dataDirectory, quorum, session, peerWatch: quorum.transport && (await loadPeerWatch()) };
 }
 
 /** Starts the tasks that run while this broker is the controller. */
 export function startController(
   { config, ports: { clock }, loggers, peers, closers }: Foundation,
-  quorum: Quorum,
+  { quorum, peerWatch }: Member,
   contacts: PeerContacts | undefined,
 ): void {
   const { node, store, transport } = quorum;
   const logger = loggers.controller;
   closers.add(startMetadataLevelUpgrades({ node, store, clock, logger }));
   closers.add(startTokenRemoval({ node, store, clock, logger }));
-  if (transport === undefined || contacts === undefined) return;
+  if (transport === undefined || contacts === undefined || peerWatch === undefined) return;
   const { nodeId, brokerSessionTimeoutMs: sessionTimeoutMs } = config;
-  const sessions = new SessionMonitor(
+  const sessions = new peerWatch.SessionMonitor(
     { nodeId, sessionTimeoutMs },
     { node, store, transport, contacts, clock, logger },
   );

@@ -2,10 +2,9 @@ import { crc32 } from 'node:zlib';
 import type { PeerHandler } from '@streambus/broker-api';
 import {
   ControllerContact,
-  Isolation,
-  OwnHealth,
-  PeerContacts,
-  PeerHealth,
+  type OwnHealth,
+  type PeerContacts,
+  type PeerHealth,
   PendingElections,
   quorumIdOf,
 } from '@streambus/cluster';
@@ -58,7 +57,7 @@ export async function startKernel(
   remote: PartitionsDependencies['remote'],
 ): Promise<Kernel> {
   const { config, live, ports, loggers, metrics, peers, closers } = foundation;
-  const { dataDirectory, quorum, session } = member;
+  const { dataDirectory, quorum, session, peerWatch } = member;
   const { store } = quorum;
   const { clock, disk, compression = createCompression() } = ports;
   const replication = replicationOf(foundation, member);
@@ -75,7 +74,7 @@ export async function startKernel(
     totalBytes: async () => disk.totalBytes?.(config.dataDir),
   };
   const disks: Kernel['disks'] = watchDisks(foundation, store, { dataDir, replicas: () => partitions.open() });
-  const ownHealth = quorum.transport && new OwnHealth(clock);
+  const ownHealth = peerWatch && new peerWatch.OwnHealth(clock);
   const { partitions, withdrawals } = await startPartitions(
     config,
     {
@@ -129,7 +128,10 @@ export async function startKernel(
     partitions,
     replication,
     ownHealth,
-    peerHealth: ownHealth && new PeerHealth({ ...quorum, config: live.config, peers, own: ownHealth, clock }),
+    peerHealth:
+      peerWatch &&
+      ownHealth &&
+      new peerWatch.PeerHealth({ ...quorum, config: live.config, peers, own: ownHealth, clock }),
     replicaHandlers: withdrawals?.peerHandlers ?? [],
     peers,
     replicaPositions: createReplicaPositions({ nodeId: config.nodeId, store, partitions, peers, clock }),
@@ -162,16 +164,16 @@ function replicationOf(
 /** Tracks this broker's contact with the controller and its other peers. */
 function watchContact(
   { config, ports: { clock, logger }, peers, server, closers }: Foundation,
-  { quorum }: Member,
+  { quorum, peerWatch }: Member,
   elections: PendingElections,
 ) {
   const { node, store, transport } = quorum;
   const contact = new ControllerContact(config.brokerSessionTimeoutMs, { node, transport, clock });
   closers.add(() => contact.stop());
-  if (transport === undefined) return { contact };
-  const contacts = new PeerContacts(config.brokerSessionTimeoutMs, { node, store, transport, peers, clock });
+  if (transport === undefined || peerWatch === undefined) return { contact };
+  const contacts = new peerWatch.PeerContacts(config.brokerSessionTimeoutMs, { node, store, transport, peers, clock });
   closers.add(() => contacts.stop());
-  const isolation = new Isolation({ node, contact, contacts, elections, server, peers, clock, logger });
+  const isolation = new peerWatch.Isolation({ node, contact, contacts, elections, server, peers, clock, logger });
   closers.add(() => isolation.stop());
   return { contact, contacts, isolation };
 }

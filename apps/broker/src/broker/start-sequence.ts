@@ -59,7 +59,7 @@ export async function runStartSequence(foundation: Foundation, observer: BrokerO
   const consoleHandler = listeners.calls.peerHandler as unknown as PeerHandler;
   const followerServer = servePeers({ ...kernel, peers }, [...routes.peers, consoleHandler], closers);
   kernel.replication.servedBy(followerServer);
-  startController(foundation, quorum, kernel.contacts);
+  startController(foundation, member, kernel.contacts);
   watchHealth(foundation, member, kernel);
   await host.start(closers);
   observer.onHost?.(host);

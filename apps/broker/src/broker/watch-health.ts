@@ -1,4 +1,3 @@
-import { DemotionController } from '@streambus/cluster';
 import type { ServerMetrics } from '@streambus/server';
 import type { Foundation } from './foundation.ts';
 import type { Member } from './join-cluster.ts';
@@ -7,11 +6,18 @@ import type { Kernel } from './start-kernel.ts';
 /** Starts to probe the other brokers, and to demote a slow one while this broker is the controller. */
 export function watchHealth(
   { live: { config }, ports: { clock }, loggers, closers, stopping }: Foundation,
-  { quorum }: Member,
+  { quorum, peerWatch }: Member,
   { peerHealth: health }: Kernel,
 ): void {
-  if (health === undefined) return;
-  const controller = new DemotionController({ ...quorum, config, health, clock, logger: loggers.controller, stopping });
+  if (health === undefined || peerWatch === undefined) return;
+  const controller = new peerWatch.DemotionController({
+    ...quorum,
+    config,
+    health,
+    clock,
+    logger: loggers.controller,
+    stopping,
+  });
   closers.add(() => health.stop());
   health.start(() => controller.check());
 }

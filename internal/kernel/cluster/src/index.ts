@@ -13,7 +13,6 @@ export { startMetadataLevelUpgrades, waitForMetadataLevel } from './controller/m
 export { formatClient, parseClient } from './controller/passed-client.ts';
 export { ProgressMonitor, progressHandler } from './controller/progress-monitor.ts';
 export { type ControllerHandler, notController, RequestForwarder } from './controller/request-forwarder.ts';
-export { SessionMonitor } from './controller/session-monitor.ts';
 export { whileMetadataLeader } from './controller/while-metadata-leader.ts';
 export {
   type DataDirectory,
@@ -25,10 +24,10 @@ export { readFreeSpace } from './data-directory/free-space.ts';
 export { quorumIdOf } from './data-directory/recoveries.ts';
 export { listenerDifference, listenerNames } from './diagnostics/client-listeners.ts';
 export { WaitStatus } from './diagnostics/wait-status.ts';
-export { DemotionController } from './health/demotion-controller.ts';
 export type { Suspect } from './health/diagnosis.ts';
-export { OwnHealth } from './health/own-health.ts';
-export { PeerHealth } from './health/peer-health.ts';
+export type { OwnHealth } from './health/own-health.ts';
+export type { PeerHealth } from './health/peer-health.ts';
+export { loadPeerWatch, type PeerWatch } from './load-peer-watch.ts';
 export { BrokerPresence } from './membership/broker-presence.ts';
 export { clusterIdOf } from './membership/cluster-id.ts';
 export { clusterFinder } from './membership/cluster-membership.ts';
@@ -40,7 +39,7 @@ export { PendingElections } from './quorum/pending-elections.ts';
 export { type Quorum, startQuorum } from './quorum/quorum.ts';
 export { BrokerSession } from './session/broker-session.ts';
 export { ControllerContact } from './session/controller-contact.ts';
-export { Isolation } from './session/isolation.ts';
+export type { Isolation } from './session/isolation.ts';
 export { reportLostReplicas } from './session/lost-replicas.ts';
-export { PeerContacts } from './session/peer-contacts.ts';
+export type { PeerContacts } from './session/peer-contacts.ts';
 export { isPlaceholder } from './session/placeholder.ts';

@@ -3,7 +3,14 @@ import type { RaftNode } from '@streambus/raft-node';
 import { lookInside } from '@streambus/raft-node/testing';
 import { assert, type SocketAddress, silentLogger, toError } from '@streambus/runtime';
 import type { Transport } from '@streambus/transport';
-import { Broker, loadDelayService, loadQueueService, makeBrokerConfig, type Quorum } from 'streambus/internal';
+import {
+  Broker,
+  loadDelayService,
+  loadPeerWatch,
+  loadQueueService,
+  makeBrokerConfig,
+  type Quorum,
+} from 'streambus/internal';
 import { withErrorLines } from '../setup/error-lines.ts';
 import type { BrokerSubject } from '../subjects/broker-subject.ts';
 import { clusterId, hostOf, type Life, type LifeParts, peerPort } from './life.ts';
@@ -14,7 +21,12 @@ export const kafkaPort = 9092;
 
 /** All codecs and parts, loaded before any run begins: what a thread loads while it runs comes when it comes. */
 const compression = createCompression();
-await Promise.all([...compressionTypes.map((type) => compression.load(type)), loadDelayService(), loadQueueService()]);
+await Promise.all([
+  ...compressionTypes.map((type) => compression.load(type)),
+  loadDelayService(),
+  loadQueueService(),
+  loadPeerWatch(),
+]);
 
 /** A broker whose parts appear while it starts. */
 class BrokerLife implements Life {
