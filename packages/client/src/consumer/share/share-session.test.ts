@@ -11,7 +11,7 @@ const topicId = '11111111-2222-3333-4444-555555555555';
 const healthy = { throttleTimeMs: 0, errorCode: 0, errorMessage: null };
 
 /** Starts a session on a fake connection. @returns the records that it passes on */
-function openSession(clock: Clock, connection: object): readonly Delivery[] {
+function openSession(clock: Clock, connection: object, unreserve = (_count: number) => {}): readonly Delivery[] {
   const deliveries: Delivery[] = [];
   const session = new ShareSession({
     groupId: 'workers',
@@ -25,7 +25,7 @@ function openSession(clock: Clock, connection: object): readonly Delivery[] {
     compression: createCompression(),
     taker: {
       reserve: () => ({ count: 10, isScarce: false }),
-      unreserve() {},
+      unreserve,
       needsEmptyFetch: () => false,
       beginWatch: () => undefined,
       onFetched() {},
@@ -127,4 +127,25 @@ it.each([
   openSession(clock, { isClosed: false, closed: new Promise(() => {}), call });
   await clock.advance(1);
   expect(calls).toBe(fetches);
+});
+
+const moved = { partitionIndex: 1, errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER, acquiredRecords: [] };
+
+it('leaves its demand to the next leader during the backoff', async () => {
+  const clock = createManualClock();
+  const returned: number[] = [];
+  const connection = { isClosed: false, closed: new Promise(() => {}), call: () => responseWith([moved]) };
+  openSession(clock, connection, (count) => void returned.push(count));
+  await clock.advance(1);
+  expect(returned).toEqual([10]);
+});
+
+it('waits only briefly at a broker that has just refused a partition', async () => {
+  const clock = createManualClock();
+  const waitsMs: number[] = [];
+  const call = (_api: object, { maxWaitMs }: ShareFetchRequest): object =>
+    waitsMs.push(maxWaitMs) < 4 ? responseWith([moved]) : new Promise(() => {});
+  openSession(clock, { isClosed: false, closed: new Promise(() => {}), call });
+  await clock.advance(1000);
+  expect(waitsMs).toEqual([500, 10, 20, 40]);
 });

@@ -326,11 +326,12 @@ export class ShareSession {
       hasRecords = await this.#onFetched(response, sentAtMs);
     });
     this.#isWatching = false;
+    // The partition's next leader needs this demand during the backoff.
+    taker.unreserve(demand.count);
     // A partition that fails must not throttle the others.
     if (this.#isHealthy || hasRecords || connection.isClosed) this.#fetchBackoff.reset();
     else await delay(clock, this.#fetchBackoff.next(), this.#stop.signal).catch(() => {});
     this.#fetching = undefined;
-    taker.unreserve(demand.count);
     this.poke();
   }
 
@@ -345,9 +346,9 @@ export class ShareSession {
       partition.session = this;
       this.#known.add(partition);
     }
-    // Renewals queue behind the fetch as well.
+    // Renewals queue behind the fetch as well. A broker holds back an error that it has already reported.
     const waits = this.#attached().map(({ isEmpty, leader }) =>
-      Math.min(isEmpty ? maxWaitMs : this.#waitMs, Math.floor(leader.leaseMs / 4)),
+      Math.min(isEmpty && this.#isHealthy !== false ? maxWaitMs : this.#waitMs, Math.floor(leader.leaseMs / 4)),
     );
     const batches = batchesOf(carried);
     const forgotten = [...before].filter((partition) => !this.#fetched.has(partition));
@@ -404,11 +405,12 @@ export class ShareSession {
       if (found?.acquiredRecords.length) await this.#read(from, found, sentAtMs, deliveries);
     }
     if (durationMs > late.afterMs && deliveries.length > 0) await delay(clock, late.waitMs);
+    const isFirstError = !isHealthy && this.#isHealthy !== false;
     this.#isHealthy = isHealthy;
     this.#idleSinceMs = response.isIdle ? Math.min(this.#idleSinceMs, clock.monotonicMs()) : Number.POSITIVE_INFINITY;
     this.#isTooSlow = !this.#isWatching && durationMs > leaseMs * (1 - transferShare);
     this.#responseSize.onResponse(bytes, durationMs, maxWaitMs + leaseMs * transferShare);
-    this.#waitMs = deliveries.length > 0 ? minWaitMs : Math.min(this.#waitMs * 2, maxWaitMs);
+    this.#waitMs = deliveries.length > 0 || isFirstError ? minWaitMs : Math.min(this.#waitMs * 2, maxWaitMs);
     // Another session has claimed the partition's leases without these, or they have ended with the connection.
     const added = deliveries.filter(
       (each) => each.from.session === this && !connection.isClosed && each.from.receive(each),
