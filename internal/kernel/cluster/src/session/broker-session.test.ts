@@ -114,6 +114,30 @@ describe('a broker session', () => {
     await expect.poll(() => [bench.beforeResponse, bench.status(1)]).toEqual([undefined, 'active']);
   });
 
+  it('stays drained through fencings, until it is resumed', async () => {
+    const bench = new Bench();
+    const { incarnation } = await bench.running(1);
+    const statuses = [];
+    for (const kind of ['drainBroker', 'fenceBroker', 'fenceBroker', 'unfenceBroker', 'fenceBroker'] as const) {
+      bench.machine.apply({ kind, brokerId: 1, incarnation });
+      await bench.clock.advance(1);
+      statuses.push(bench.status(1));
+    }
+    expect(statuses).toEqual(['draining', 'draining', 'draining', 'active', 'active']);
+  });
+
+  it('gives its replicas a limited time to catch up before it restores a drain', async () => {
+    const bench = new Bench();
+    const { incarnation } = await bench.running(1);
+    await bench.running(2);
+    bench.createTopic([1, 2]);
+    for (const kind of ['drainBroker', 'fenceBroker'] as const) bench.machine.apply({ kind, brokerId: 1, incarnation });
+    await bench.clock.advance(4000);
+    expect(bench.status(1)).toBe('active');
+    await bench.clock.advance(1500);
+    expect(bench.status(1)).toBe('draining');
+  });
+
   it('does not rejoin after it was stopped', async () => {
     const bench = new Bench();
     const session = await bench.running(1);

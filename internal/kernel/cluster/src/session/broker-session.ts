@@ -62,6 +62,9 @@ export interface BrokerSessionDependencies {
 /** Backoff after a rejoin has failed despite the metadata store's own retries. */
 const retryAfterMs = 200;
 
+/** A draining broker cannot enter an ISR, so its replicas get this long to catch up before a drain is restored. */
+const catchUpMs = 5000;
+
 /**
  * The registration of this process as a broker. Each process has its own incarnation, and requests of earlier incarnations of the broker are
  * rejected.
@@ -75,6 +78,8 @@ export class BrokerSession {
   readonly #stopping = new AbortController();
   #unsubscribe: () => void = () => {};
   #rejoining: Promise<void> | undefined;
+  /** A fencing overwrites the status `draining` in the metadata, so the session remembers it. */
+  #drainState: 'none' | 'draining' | 'interrupted' = 'none';
 
   constructor(options: BrokerSessionOptions, dependencies: BrokerSessionDependencies) {
     this.#options = options;
@@ -217,15 +222,17 @@ export class BrokerSession {
       const how = broker === undefined ? 'was removed from the cluster' : 'was registered by another process';
       onReplaced(new BrokerError('BROKER_REPLACED', `broker ${brokerId} ${how}`));
     } else if (broker.status === 'fenced') {
+      if (this.#drainState === 'draining') this.#drainState = 'interrupted';
       this.#rejoining ??= this.#rejoin().finally(() => {
         this.#rejoining = undefined;
         // It may have been fenced again before the response to its activation arrived.
         if (!this.#stopping.signal.aborted) this.#onBrokerChanged(this.#dependencies.store.state);
       });
-    }
+    } else if (broker.status === 'draining') this.#drainState = 'draining';
+    else if (this.#drainState === 'draining') this.#drainState = 'none';
   }
 
-  /** Rejoins after the broker was fenced. It first applies the metadata that was committed in the meantime. */
+  /** Rejoins after the broker was fenced, and restores its drain. It first applies the metadata that was committed in the meantime. */
   async #rejoin(): Promise<void> {
     const { store, clock, logger } = this.#dependencies;
     const { brokerId } = this.#options;
@@ -234,11 +241,18 @@ export class BrokerSession {
       { broker: brokerId },
       'this broker was fenced because the controller had no contact with it; rejoining',
     );
+    let drainAtMs = 0;
     while (!signal.aborted) {
       try {
-        const { brokers } = await store.read({ barrier: true, signal });
-        if (brokers.get(brokerId)?.status !== 'fenced') return;
-        await store.unfenceBroker({ brokerId, incarnation: this.incarnation }, { signal });
+        const state = await store.read({ barrier: true, signal });
+        const identity = { brokerId, incarnation: this.incarnation };
+        if (state.brokers.get(brokerId)?.status === 'fenced') {
+          await store.unfenceBroker(identity, { signal });
+          drainAtMs = clock.monotonicMs() + catchUpMs;
+        } else if (this.#drainState !== 'interrupted') return;
+        else if (clock.monotonicMs() < drainAtMs && !isInSync(state, brokerId))
+          await delay(clock, retryAfterMs, signal);
+        else await store.drainBroker(identity, { signal });
       } catch (thrown) {
         reportIfProgrammingError(thrown);
         const error = toError(thrown);
@@ -248,6 +262,12 @@ export class BrokerSession {
       }
     }
   }
+}
+
+function isInSync({ topics }: MetadataState, brokerId: number): boolean {
+  return [...topics.values()].every(({ partitions }) =>
+    partitions.every(({ replicas, isr }) => isr.includes(brokerId) || !replicas.includes(brokerId)),
+  );
 }
 
 /**
