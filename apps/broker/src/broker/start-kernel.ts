@@ -74,7 +74,7 @@ export async function startKernel(
     totalBytes: async () => disk.totalBytes?.(config.dataDir),
   };
   const disks: Kernel['disks'] = watchDisks(foundation, store, { dataDir, replicas: () => partitions.open() });
-  const ownHealth = peerWatch && new peerWatch.OwnHealth(clock);
+  const ownHealth = peerWatch && new peerWatch.OwnHealth(clock, live.config);
   const { partitions, withdrawals } = await startPartitions(
     config,
     {

@@ -72,7 +72,7 @@ async function startCluster(usual: Conditions = {}, level = 17) {
       const serve = dispatchToPeerHandlers([healths[to - 1]?.peerHandler as PeerHandler]);
       return Buffer.concat(await serve(nodeId, Buffer.concat(chunks), signal));
     };
-    const own = new OwnHealth(clock);
+    const own = new OwnHealth(clock, config);
     const common = { config, node, store, clock };
     const health = new PeerHealth({ ...common, own, peers: { call } });
     const stopping = new AbortController().signal;

@@ -1,4 +1,5 @@
 import { type Clock, reportIfProgrammingError } from '@streambus/runtime';
+import type { BrokerConfig } from '@streambus/settings';
 import { DelayWindow, windowMs } from './delay-window.ts';
 import type { HealthReport } from './diagnosis.ts';
 
@@ -26,6 +27,7 @@ interface Totals {
 /** Measures this broker's disk, event loop and load. */
 export class OwnHealth {
   readonly #clock: Clock;
+  readonly #config: Pick<BrokerConfig, 'brokerDemotionMode'>;
   readonly #disk: DelayWindow;
   readonly #lateness = new DelayWindow(Number.NEGATIVE_INFINITY);
   #sampledMs = Number.NEGATIVE_INFINITY;
@@ -35,7 +37,9 @@ export class OwnHealth {
   /** One for each tick of the last window. */
   #totals: readonly Totals[] = [];
 
-  constructor(clock: Clock) {
+  /** @param config - the settings in force */
+  constructor(clock: Clock, config: Pick<BrokerConfig, 'brokerDemotionMode'>) {
+    this.#config = config;
     this.#clock = clock;
     this.#disk = new DelayWindow(clock.monotonicMs() + warmUpMs);
   }
@@ -45,7 +49,7 @@ export class OwnHealth {
    * compaction and other background work, for which no client waits.
    */
   noteAppend(log: AppendedLog, endOffset: number): void {
-    if (this.#isSampling) return;
+    if (this.#isSampling || this.#config.brokerDemotionMode === 'off') return;
     const nowMs = this.#clock.monotonicMs();
     if (nowMs - this.#sampledMs < sampleIntervalMs) return;
     this.#sampledMs = nowMs;

@@ -82,7 +82,8 @@ export class PeerHealth {
 
   delays(): readonly PeerDelay[] {
     const { reports } = this.read();
-    return this.#ownReport().links.map(({ peerId, sustainedMs, silentMs }) => ({
+    const links = reports.get(this.#dependencies.config.nodeId)?.links ?? [];
+    return links.map(({ peerId, sustainedMs, silentMs }) => ({
       peerId,
       delayMs: sustainedMs + (reports.get(peerId)?.disk.sustainedMs ?? 0),
       silentMs,
