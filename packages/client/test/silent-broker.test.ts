@@ -37,6 +37,7 @@ async function start(options: ConnectOptions = {}) {
           errorCode: 0,
           name,
           topicId,
+          isQueue: name === 'mail',
           partitions,
         })),
       };
@@ -286,4 +287,10 @@ it.for([
   expect(emitWarning.mock.calls).toEqual([
     [expect.stringContaining(consequence), 'StreamBusWarning', 'SB_UNCONFIRMED'],
   ]);
+});
+
+it('refuses the counts of a queue under strict if no broker is confirmed', async () => {
+  const { clock, state, cluster } = await start({ strict: true, timeoutMs: 3000 });
+  state.unconfirmed = [1, 2, 3];
+  await expect(clock.until(cluster.queue('mail').counts())).rejects.toThrow('the queue mail may be out of date');
 });

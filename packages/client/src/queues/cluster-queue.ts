@@ -15,6 +15,8 @@ import {
 import { describeQueue, setQueuePaused, setQueueRateLimit } from '../admin/operations/queues.ts';
 import type { AdminTransport } from '../admin/operations/transport.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
+import { reportUnconfirmed } from '../cluster/unconfirmed.ts';
+import { isUnconfirmed } from '../connection/watched-connection.ts';
 import type { ExactWorkHandle } from '../handlers/consumer-handle.ts';
 import { abortedError } from '../producer/topic-sender.ts';
 import { type PreparedJob, registerQueue } from '../producer/transactions/transactional-jobs.ts';
@@ -238,7 +240,7 @@ export class ClusterQueue implements QueueWithResults {
   }
 
   async #status(signal: AbortSignal | undefined): Promise<QueueStatus> {
-    const describe = (transport: AdminTransport) => describeQueue(transport, this.name);
+    const describe = (transport: AdminTransport) => describeQueue(this.#reportingUnconfirmed(transport), this.name);
     const { counts, isPaused, rateLimit, heldUntilMs } = await this.#calls.read('describe', describe, signal);
     return { counts, isPaused, rateLimit, ...(heldUntilMs ? { heldUntil: new Date(heldUntilMs) } : {}) };
   }
@@ -266,7 +268,7 @@ export class ClusterQueue implements QueueWithResults {
       const options = { state, cursor };
       const page = await this.#calls.read(
         'list the jobs of',
-        (transport) => listJobs(transport, this.name, options),
+        (transport) => listJobs(this.#reportingUnconfirmed(transport), this.name, options),
         signal,
       );
       for (const stored of page.jobs) {
@@ -324,6 +326,18 @@ export class ClusterQueue implements QueueWithResults {
     await this.#calls.call('set the rate limit of', (transport) =>
       setQueueRateLimit(transport, this.name, own, onProblem),
     );
+  }
+
+  /** ManageQueue cannot mark a response as unconfirmed, but the metadata that names a replaced leader is marked. */
+  #reportingUnconfirmed(transport: AdminTransport): AdminTransport {
+    return {
+      call: async (target, api, request, options) => {
+        const response = await transport.call(target, api, request, options);
+        if (isUnconfirmed(response))
+          reportUnconfirmed(this.#dependencies.link, `the state of the queue ${this.name} may be out of date`);
+        return response;
+      },
+    };
   }
 
   #signalIn(method: string, rest: readonly unknown[]): AbortSignal | undefined {
