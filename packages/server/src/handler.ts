@@ -49,6 +49,8 @@ export interface RequestContext {
    * request that has no response, such as Produce with `acks` 0.
    */
   failUnanswered(error: ErrorName, reason: string): void;
+  /** Closes the connection at once, so that the client retries elsewhere. The server always sets it. */
+  readonly disconnect?: () => void;
 }
 
 /** The response to a request, now or later. `undefined`: the protocol has none. */

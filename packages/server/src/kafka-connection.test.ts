@@ -1,6 +1,7 @@
 import { type Api, apis, encodeRequest, type RequestInputOf } from '@streambus/kafka';
 import { type Deferred, defer, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryNetwork, type ManualClock } from '@streambus/runtime/testing';
+import { anonymous } from '@streambus/security';
 import { describe, expect, it } from 'vitest';
 import type { Handler, RequestContext } from './handler.ts';
 import { KafkaServer } from './kafka-server.ts';
@@ -407,6 +408,46 @@ describe('closing', () => {
     await bench.clock.until(closed);
     expect(await stuck.isClosed()).toBe(true);
     expect(bench.server.connectionCount).toBe(0);
+  });
+});
+
+describe('stale credentials', () => {
+  const login: NonNullable<KafkaServerOptions['login']> = {
+    mechanisms: ['PLAIN'],
+    failureDelayMs: 10,
+    isStale: () => true,
+    start: () => ({
+      step: async (reply) =>
+        reply[0] === 1
+          ? { outcome: 'accepted', principal: anonymous, reply }
+          : { outcome: 'refused', reason: 'unknown password', user: 'bob' },
+    }),
+  };
+
+  async function authenticate({ clock }: Bench, client: TestClient, password: number): Promise<void> {
+    client.send(apis.saslHandshake, 1, 1, { mechanism: 'PLAIN' });
+    await clock.advance(20);
+    client.send(apis.saslAuthenticate, 1, 2, { authBytes: Uint8Array.of(password) });
+    await clock.advance(20);
+  }
+
+  it.each([
+    { passwords: [0], responses: [1] },
+    { passwords: [1, 0], responses: [1, 2, 1] },
+  ])('cause no authentication error: %j', async ({ passwords, responses }) => {
+    await using bench = await makeBench({ login });
+    const client = await bench.connect();
+    for (const password of passwords) await authenticate(bench, client, password);
+    expect([await client.responses(), await client.isClosed()]).toEqual([responses, true]);
+  });
+
+  it('begin only a short session', async () => {
+    await using bench = await makeBench({ login });
+    const client = await bench.connect();
+    await authenticate(bench, client, 1);
+    await bench.clock.advance(5000);
+    client.send(apis.heartbeat, 3, 3, heartbeat);
+    expect([await client.responses(), await client.isClosed(), bench.calls]).toEqual([[1, 2], true, []]);
   });
 });
 

@@ -70,6 +70,10 @@ export class RequestPipeline {
     this.#waitsForTurn = false;
     if (!this.#closed.aborted) this.#pump();
   };
+  readonly #disconnect = (): void => {
+    this.drain();
+    this.#connection.destroy();
+  };
 
   constructor(
     connection: Connection,
@@ -194,6 +198,7 @@ export class RequestPipeline {
       sendsFiles: this.#sendsFiles,
       answerMemory: this.#dependencies.buffered,
       quotas: pending.usage,
+      disconnect: this.#disconnect,
       onHurry: (listener) => {
         pending.hurry = listener;
         this.#hurry();

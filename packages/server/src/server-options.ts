@@ -53,8 +53,9 @@ const isLoginService: Rule = [
     is.arrayOf(is.string)[0](value['mechanisms']) &&
     is.number()[0](value['failureDelayMs']) &&
     is.optional(is.number())[0](value['maxSessionMs']) &&
+    is.optional(is.function)[0](value['isStale']) &&
     typeof value['start'] === 'function',
-  'a LoginService with mechanisms, failureDelayMs, start and optionally maxSessionMs',
+  'a LoginService with mechanisms, failureDelayMs, start and optionally maxSessionMs and isStale',
 ];
 
 function listenerShape() {

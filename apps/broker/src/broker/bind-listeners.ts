@@ -23,7 +23,7 @@ import { version } from './version.ts';
 
 /** The handlers that the listeners use once the broker has started. */
 export interface Backend {
-  readonly kernel: Pick<BrokerServices, 'authorizer' | 'clusterId' | 'store'>;
+  readonly kernel: Pick<BrokerServices, 'authorizer' | 'clusterId' | 'isolation' | 'store'>;
   readonly registry: RegistryHandle;
   readonly sources: MetricsSources;
   readiness(): readonly ReadinessCheck[];
@@ -47,7 +47,8 @@ export async function bindListeners(foundation: Foundation): Promise<Listeners> 
   // Clients get half of the shutdown timeout, so that they are disconnected before it expires.
   closers.add(() => server.close(config.shutdownTimeoutMs / 2));
   const state = () => attached(backend).kernel.store.state;
-  const login = createSaslService(config, { ...ports, state, delegationTokens, stopping });
+  const isStale = (): boolean => backend?.kernel.isolation?.isBehind === true;
+  const login = { ...createSaslService(config, { ...ports, state, delegationTokens, stopping }), isStale };
   const serveHttp = (client: HttpClient, isEncrypted: boolean): (() => void) =>
     serveRegistry(attached(backend).registry, client, isEncrypted);
   const clients = await bindClientListeners(
@@ -118,9 +119,10 @@ async function bindAdmin(
       localBroker() {
         const started = backend();
         if (started === undefined) return undefined;
-        const { authorizer, store } = started.kernel;
+        const { authorizer, isolation, store } = started.kernel;
         return {
           authorizer,
+          isMetadataStuck: isolation?.isBehind === true,
           isInMemory: config.storage === 'memory',
           readiness: started.readiness,
           partitionCounts: started.sources.cluster,

@@ -4,7 +4,6 @@ import type { Handler } from '@streambus/server';
 import type { BrokerPorts } from '@streambus/settings';
 import { requireDeclaredPermissions } from './access/api-permissions.ts';
 import { warnWithoutPermissions } from './access/broker-authorizer.ts';
-import { withCurrentPermissions } from './access/current-permissions.ts';
 import { Refusals, withRefusals } from './access/refusals.ts';
 import { withAudit } from './audit/audit-log.ts';
 import { type AuditedApi, auditedApis } from './audit/changes.ts';
@@ -159,10 +158,9 @@ export function createHandlers(
   return all.map(({ audit, ...handler }) => {
     // The audit line of a change already reports a denial.
     const logged =
-      audit === undefined
-        ? withRefusals(handler, refusals, services)
-        : withAudit(withCurrentPermissions(handler, services), audit, services);
-    return withoutRepeatedNames(withNodeZero(logged, services.store), services.clock);
+      audit === undefined ? withRefusals(handler, refusals, services) : withAudit(handler, audit, services);
+    const complete = withoutRepeatedNames(withNodeZero(logged, services.store), services.clock);
+    return services.isolation?.guard?.(complete) ?? complete;
   });
 }
 

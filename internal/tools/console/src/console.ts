@@ -5,6 +5,7 @@ import type { DescribeListeners } from './api/cluster.ts';
 import type { ConnectCluster } from './cluster/cluster-client.ts';
 import type { ConnectRegistry } from './cluster/console-registry.ts';
 import { addAccess, type ConsoleAccess, type ConsoleIdentity } from './http/access.ts';
+import { ConsoleError } from './http/console-error.ts';
 import type { ConsoleApp } from './http/environment.ts';
 import { addPage, type ReadPageFile } from './http/page.ts';
 import { respondWithError } from './http/respond-with-error.ts';
@@ -38,6 +39,15 @@ export async function createConsole(options: ConsoleOptions): Promise<ConsoleApp
   addPage(app, options.readPageFile);
   const api: ConsoleApp = new Hono();
   api.onError((thrown, context) => respondWithError(context, thrown, logger));
+  api.use((context, next) => {
+    const isLogout = context.req.method === 'DELETE' && context.req.path === '/api/v1/session';
+    if (isLogout || !options.localBroker()?.isMetadataStuck) return next();
+    throw new ConsoleError(
+      503,
+      'BROKER_NOT_AVAILABLE',
+      'this broker cannot store metadata, so its users and ACLs may be out of date; check its disk, and use another broker',
+    );
+  });
   addAccess(api, access, identity, connect, options);
   api.use((context, next) => {
     context.set('registry', options.connectRegistry?.(context.var.client));

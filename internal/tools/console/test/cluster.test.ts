@@ -1,3 +1,4 @@
+import { loadPeerWatch } from '@streambus/cluster';
 import { apiRoutes } from '@streambus/console';
 import { createTopic, fresh, useCluster } from '@streambus-testing/broker';
 import { describe, expect, it, vi } from 'vitest';
@@ -27,6 +28,21 @@ describe('a cluster in the console', () => {
       const changed = settings.find((setting) => setting.name === 'log.cleaner.backoff.ms');
       expect(changed).toMatchObject({ value: '20000', source: 'broker', isReadOnly: false });
     }, waiting);
+  });
+
+  it('is not served on any listener of a broker whose metadata is stuck', async () => {
+    const statusOf = async (port: number | undefined, path: string) =>
+      (await fetch(`http://127.0.0.1:${port}${path}`)).status;
+    const { adminAddress, kafkaAddress } = broker(2);
+    const { Isolation } = await loadPeerWatch();
+    using _ = vi.spyOn(Isolation.prototype, 'isBehind', 'get').mockReturnValue(true);
+    await expect(callApi(broker(2), cluster.describe)).rejects.toMatchObject({
+      status: 503,
+      message: expect.stringContaining('check its disk'),
+    });
+    await expect(createTopic(client(2), fresh('refused'), 1, {}, 3)).rejects.toThrow(/closed|reset/i);
+    expect(await statusOf(kafkaAddress.port, '/subjects')).toBe(503);
+    expect(await statusOf(adminAddress?.port, '/health/live')).toBe(200);
   });
 
   it('shows the partitions that lack a replica after a broker has stopped', async () => {

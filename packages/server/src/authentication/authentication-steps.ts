@@ -8,6 +8,9 @@ import type { LoginClient, LoginService } from './login-service.ts';
 
 const isExchange = is.withMethods('a SaslExchange', 'step');
 
+/** Long enough to ask a server about its health. */
+const staleSessionMs = 5000;
+
 /** An authenticated client. */
 export interface Session {
   readonly principal: Principal;
@@ -122,7 +125,8 @@ export class AuthenticationSteps {
     refusal: AuthenticationResponse,
   ): AuthenticationStep {
     if (step === undefined) return this.#refused(refusal, 'there was no handshake');
-    if (step.outcome === 'refused') return this.#refused(refusal, step.reason, step.user);
+    if (step.outcome === 'refused')
+      return this.#refused(this.#service.isStale?.() ? silence : refusal, step.reason, step.user);
     if (step.outcome === 'continue') return { kind: 'continue', response: responseOf(step.reply, 0) };
     const { principal, expiresMs } = step;
     const { principal: earlier = principal, mechanism = this.#mechanism } = this.#earlier ?? {};
@@ -143,6 +147,7 @@ export class AuthenticationSteps {
     const { maxSessionMs = 0 } = this.#service;
     const limits = [
       ...(maxSessionMs > 0 ? [maxSessionMs] : []),
+      ...(this.#service.isStale?.() ? [staleSessionMs] : []),
       ...(expiresMs === undefined ? [] : [expiresMs - this.#clock.wallTimeMs()]),
     ];
     return limits.length === 0 ? undefined : Math.max(1, Math.floor(Math.min(...limits)));

@@ -19,6 +19,11 @@ export interface LoginService {
    * credentials expire.
    */
   readonly maxSessionMs?: number;
+  /**
+   * Whether the known credentials may be out of date. A refused client is then disconnected without an error, so that it
+   * retries, and an accepted one must reauthenticate within five seconds. Default: never.
+   */
+  readonly isStale?: () => boolean;
   /** Starts a SASL exchange. @param mechanism - one of {@link mechanisms} */
   start(mechanism: string, client: LoginClient): SaslExchange;
 }

@@ -100,8 +100,11 @@ export class SessionRoutes<Context extends { onSent(listener: () => void): void 
         this.#connection.prolong(step.session);
         return step.response;
       case 'refused':
-        context.onSent(() => this.#connection.refuse(step.refusal));
-        return delay(this.#clock, this.#service.failureDelayMs).then(() => step.response);
+        return delay(this.#clock, this.#service.failureDelayMs).then(() => {
+          if (step.response === silence) this.#connection.refuse(step.refusal);
+          else context.onSent(() => this.#connection.refuse(step.refusal));
+          return step.response;
+        });
       case 'closed':
         this.#connection.refuseRequest(step.reason);
         return silence;

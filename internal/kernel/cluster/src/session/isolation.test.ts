@@ -1,4 +1,5 @@
-import { apis } from '@streambus/kafka';
+import { describeHealth } from '@streambus/broker-api';
+import { type Api, apis, errorCodes, manageQueue } from '@streambus/kafka';
 import { silentLogger } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { expect, it, vi } from 'vitest';
@@ -108,4 +109,33 @@ it('sends clients away if its metadata is stuck, but not while that advances or 
   }
   await clock.advance(800);
   expect([isolation.state, isolation.isBehind]).toEqual(['isolated', true]);
+});
+
+async function sendGuarded(view: View, api: Api, request: object) {
+  const { clock, isolation } = start(view);
+  const [handle, disconnect] = [vi.fn((_: unknown) => ({ brokers: [2] }) as never), vi.fn()];
+  const handler = isolation.guard({ api, handle });
+  await clock.advance(1200);
+  const response = await handler.handle(request as never, { apiVersion: 12, disconnect } as never);
+  return { response, handled: handle.mock.calls.map(([each]) => each), isClosed: disconnect.mock.calls.length > 0 };
+}
+
+const stuck: View = { leader: 2, connected: [2, 3], applied: 1 };
+
+it.each([apis.deleteTopics, apis.fetch, apis.produce, apis.metadata, manageQueue])(
+  'refuses $name with stuck metadata, but not without a majority',
+  async (api) => {
+    const request = { topics: null };
+    expect(await sendGuarded(stuck, api, request)).toMatchObject({ handled: [], isClosed: true });
+    for (const view of [{ applied: 1 }, { applied: 1, exited: [2, 3] }])
+      expect(await sendGuarded(view, api, request)).toMatchObject({ handled: [request], isClosed: false });
+  },
+);
+
+it('describes only its health and the brokers with stuck metadata', async () => {
+  expect(await sendGuarded(stuck, describeHealth, {})).toMatchObject({ handled: [{}], isClosed: false });
+  expect(await sendGuarded(stuck, apis.metadata, { topics: [{ name: 'pay' }] })).toMatchObject({
+    handled: [{ topics: [] }],
+    response: { brokers: [2], topics: [{ name: 'pay', errorCode: errorCodes.LEADER_NOT_AVAILABLE }] },
+  });
 });

@@ -2,9 +2,10 @@ import { describeHealth, describeKnownBrokers, type PeerRpc } from '@streambus/b
 import { apis } from '@streambus/kafka';
 import type { RaftNode } from '@streambus/raft-node';
 import type { Clock, Logger, Timer } from '@streambus/runtime';
-import type { KafkaServer } from '@streambus/server';
+import type { Handler, KafkaServer } from '@streambus/server';
 import type { ControllerContact } from './controller-contact.ts';
 import type { ContactReport, PeerContacts } from './peer-contacts.ts';
+import { refuseWhileBehind } from './stuck-metadata.ts';
 
 /**
  * - `confirmed`: the broker has its lease from the controller.
@@ -30,7 +31,7 @@ const connectionAgeMs = { least: 300, most: 3_000 };
  * Requests that get a response on a connection of any age: those that explain the fault, and those that a coordinator
  * without a lease refuses. kafkajs looks for another coordinator after that refusal, but not after a closed connection.
  */
-const exemptKeys = [
+const exemptKeys: readonly number[] = [
   ...[describeHealth, describeKnownBrokers],
   ...[apis.joinGroup, apis.syncGroup, apis.heartbeat, apis.leaveGroup, apis.offsetCommit, apis.offsetFetch],
   ...[apis.addPartitionsToTxn, apis.addOffsetsToTxn, apis.txnOffsetCommit, apis.endTxn],
@@ -82,6 +83,12 @@ export class Isolation {
   /** Whether the lease has ended because committed metadata is not applied, as with a hung disk. */
   get isBehind(): boolean {
     return this.#dependencies.contact.isLost && this.#stall.checks >= stuckChecks;
+  }
+
+  /** Makes a handler refuse clients while this broker {@link isBehind}. */
+  guard(handler: Handler): Handler {
+    const { key } = handler.api;
+    return key === apis.apiVersions.key || exemptKeys.includes(key) ? handler : refuseWhileBehind(handler, this);
   }
 
   stop(): void {

@@ -28,7 +28,9 @@ export interface BrokerServices extends Coordinators {
   readonly delegationTokens?: DelegationTokens | undefined;
   readonly elections: Pick<PendingElections, 'settled' | 'isLost'>;
   /** Undefined for a single broker. */
-  readonly isolation?: (Pick<Isolation, 'state' | 'isUnconfirmed'> & { readonly isBehind?: boolean }) | undefined;
+  readonly isolation?:
+    | (Pick<Isolation, 'state' | 'isUnconfirmed'> & Partial<Pick<Isolation, 'isBehind' | 'guard'>>)
+    | undefined;
   readonly lostBrokers: LostBrokers;
   readonly topicConfigs: TopicConfigs;
   readonly brokerConfigs: BrokerConfigs;

@@ -121,6 +121,8 @@ export class RegistryHttp {
         403,
         `the host ${host} is not an advertised name of a broker; add it to schema.registry.allowed.hosts`,
       );
+    if (this.#context.isolation?.isBehind)
+      return refuse(503, 'this broker cannot store metadata; use another broker', 50003);
     const principal = await authenticate(this.#context, client, authorization, signal);
     if (principal === undefined) {
       const refusal = refuse(401, 'Unauthorized');
