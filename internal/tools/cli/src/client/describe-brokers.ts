@@ -1,12 +1,14 @@
 import { manageBrokers } from '@streambus/broker-api';
+import type { AdminTransport } from '@streambus/client/admin';
 import type { ResponseOf } from '@streambus/kafka';
+import { fallbackTo } from '@streambus/runtime';
 import { CliError } from '../base/errors.ts';
 import type { CommandTransport } from './transport.ts';
 
 export type RegisteredBroker = ResponseOf<typeof manageBrokers>['brokers'][number];
 
 /** Lists the brokers of the cluster. */
-export async function describeBrokers(transport: CommandTransport): Promise<readonly RegisteredBroker[]> {
+export async function describeBrokers(transport: AdminTransport): Promise<readonly RegisteredBroker[]> {
   try {
     return (await transport.call('any', manageBrokers, { action: 'describe' })).brokers;
   } catch (thrown) {
@@ -29,4 +31,23 @@ export async function brokerIds(transport: CommandTransport): Promise<Record<'ru
   for (const { brokerId, status } of brokers)
     ids[status === 'fenced' || status === 'vacant' ? 'down' : 'running'].push(brokerId);
   return ids;
+}
+
+/**
+ * Whether a command for all brokers may continue without one, as if it were down. A drain is the remedy for a broker
+ * that clients cannot reach. False if the user may not describe the cluster.
+ *
+ * @param thrown - the failure of a request to that broker
+ */
+export async function isUnreachableAndDrained(
+  transport: AdminTransport,
+  id: number,
+  thrown: unknown,
+): Promise<boolean> {
+  // Only a failure to connect has the errors of the addresses as its cause.
+  if (!(thrown instanceof CliError && thrown.cause instanceof AggregateError)) return false;
+  const brokers = await describeBrokers(transport).catch(fallbackTo([]));
+  return brokers.some(
+    ({ brokerId, status, leaderCount }) => brokerId === id && status === 'draining' && leaderCount === 0,
+  );
 }

@@ -5,7 +5,7 @@ import { describeMissingPermission, userOf } from './missing-permission.ts';
 it('names user, right and resource, and the command that grants it', () => {
   const permission = { operation: 'write', type: 'topic', name: 'orders' } as const;
   expect(describeMissingPermission('TOPIC_AUTHORIZATION_FAILED', 'bob', permission)).toBe(
-    'TOPIC_AUTHORIZATION_FAILED: user bob has no "write" permission on topic orders; "streambus acls add bob --allow write --topic orders" grants it',
+    'TOPIC_AUTHORIZATION_FAILED: user bob has no "write" permission on topic orders; "streambus acls add bob --allow write --topic orders" grants it, unless a deny ACL matches',
   );
   const ofCluster = describeMissingPermission('CLUSTER_AUTHORIZATION_FAILED', "O'Hara & co", {
     operation: 'alter',

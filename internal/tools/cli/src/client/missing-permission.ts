@@ -39,7 +39,7 @@ export function userOf({ security = {} }: Pick<ClientConnection, 'security'>): s
 
 /**
  * `TOPIC_AUTHORIZATION_FAILED: user billing has no "read" permission on topic orders; "streambus acls add …" grants
- * it`.
+ * it, unless a deny ACL matches`.
  */
 export function describeMissingPermission(
   error: string,
@@ -57,7 +57,7 @@ export function describeMissingPermission(
   const isDelays = operation === 'read' && type === 'topic' && name === delaysTopicName;
   return isDelays
     ? `${message} to users with ClusterAction on the cluster, as this topic holds records of all topics`
-    : message;
+    : `${message}, unless a deny ACL matches`;
 }
 
 function wordsOf(type: ResourceType): string {

@@ -3,6 +3,7 @@ import { apis, errorCodes, errorNameOf, transactionsTopicName } from '@streambus
 import { toError } from '@streambus/runtime';
 import { CliError } from '../base/errors.ts';
 import { describeError } from './client-error.ts';
+import { isUnreachableAndDrained } from './describe-brokers.ts';
 import {
   type ClusterBrokers,
   findOpenProducers,
@@ -69,7 +70,14 @@ const openStates = ['Ongoing', 'PrepareCommit', 'PrepareAbort', 'PrepareEpochFen
 /** Requests the open transactions of a coordinator. */
 async function listCoordinated(cluster: ClusterBrokers, brokerId: number): Promise<readonly CoordinatedTransaction[]> {
   const filters = { stateFilters: openStates, producerIdFilters: [] };
-  const { transactionStates } = await cluster.transport.call({ broker: brokerId }, apis.listTransactions, filters);
+  const { transactionStates } = await cluster.transport
+    .call({ broker: brokerId }, apis.listTransactions, filters)
+    .catch(async (thrown: unknown) => {
+      // If it was drained only meanwhile, its successor may have responded before it took over the transactions.
+      const wasLeader = cluster.metadata.partitions.some(({ leader }) => leader === brokerId);
+      if (wasLeader || !(await isUnreachableAndDrained(cluster.transport, brokerId, thrown))) throw thrown;
+      return { transactionStates: [] };
+    });
   const ids = transactionStates.map(({ transactionalId }) => transactionalId);
   return (await describeAt(cluster, brokerId, ids)).filter(({ state }) => openStates.includes(state));
 }

@@ -7,6 +7,7 @@ import { CliError } from '../base/errors.ts';
 import { describeCluster } from '../client/cluster-description.ts';
 import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
 import { readConnection } from '../client/connection.ts';
+import { explainRefusedDemotion } from '../client/demotions.ts';
 import { alterReassignments, planMoves } from '../client/reassignment.ts';
 import { type CommandTransport, createTransport } from '../client/transport.ts';
 import { brokerIdOption } from '../options/options.ts';
@@ -79,7 +80,9 @@ function defineDrain(command: Command, context: CliContext): void {
     const transport = createTransport(await readConnection(options, context), `cannot drain broker ${id}`);
     const { leaders } = await manage(transport, options.undo === true ? 'resume' : 'drain', id);
     const draining = options.undo !== true;
-    const text = draining ? `broker ${id} is drained; ${leadsStill(leaders)}\n` : `broker ${id} is no longer drained\n`;
+    const text = draining
+      ? `broker ${id} is drained; ${leadsStill(leaders)}\n`
+      : `broker ${id} is no longer drained or demoted\n`;
     printResult(context, options, { broker: id, draining, leaders }, text);
   });
 }
@@ -95,12 +98,12 @@ function defineDemote(command: Command, context: CliContext): void {
     const what = `cannot demote broker ${id}`;
     const transport = createTransport(await readConnection(options, context), what);
     const { leaders } = await manage(transport, 'demote', id).catch((thrown: unknown) => {
-      if (!(thrown instanceof CliError && thrown.message.includes('the action is "demote"'))) throw thrown;
-      const message = `${what}: the controller runs an earlier version; upgrade the cluster, or stop the broker instead`;
-      throw new CliError('CLI_FAILED', message, { cause: thrown });
+      const reason = thrown instanceof CliError ? explainRefusedDemotion(thrown.message) : undefined;
+      throw reason === undefined ? thrown : new CliError('CLI_FAILED', what + reason, { cause: thrown });
     });
     const text = `broker ${id} is demoted; ${leadsStill(leaders)}
-"streambus cluster resume ${id}" ends this, as does its restart or the failure of another broker\n`;
+writes still wait for it where a partition needs it for two in-sync replicas or min.insync.replicas; "streambus cluster status" counts those
+"streambus cluster resume ${id}" ends the demotion, as does a stop, restart or failure of this or another machine\n`;
     printResult(context, options, { broker: id, demoted: true, leaders }, text);
   });
 }

@@ -12,24 +12,37 @@ const fullDiskFraction = 0.02;
 const idsOf = (brokers: readonly BrokerHealth[]): readonly number[] => brokers.map(({ id }) => id);
 
 export function assessBrokers(findings: Findings, cluster: ClusterFacts): void {
-  const { brokerId, brokers, failedChecks, hasController, waitsFor } = cluster;
+  const { brokerId, brokers, failedChecks, hasController, waitsFor, brokerProblems = [] } = cluster;
   if (!hasController) {
+    // An isolated broker cannot tell whether the others have a controller.
+    const isIsolated = brokerProblems.some(({ kind, broker }) => kind === 'isolated' && broker === brokerId);
+    const remedy = waitsFor === '' ? 'Start brokers until a majority of the voters runs.' : `The cluster ${waitsFor}.`;
     findings.add('critical', {
-      summary: 'The cluster has no controller, so no partition gets a new leader',
-      remedy: waitsFor === '' ? 'Start brokers until a majority of the voters runs.' : `The cluster ${waitsFor}.`,
+      summary: isIsolated
+        ? `The cluster has no controller, or broker ${brokerId} is cut off from it`
+        : 'The cluster has no controller, so no partition gets a new leader',
+      remedy: isIsolated ? `Open the console of another broker. If none has a controller: ${remedy}` : remedy,
       section: 'cluster',
     });
     findings.addUnknown('Partitions', 'Without a controller, the leaders and in-sync replicas may be outdated.');
   }
-  for (const problem of cluster.brokerProblems ?? []) {
-    // Clients do not wait for a demoted broker.
+  for (const problem of brokerProblems) {
+    // Most writes do not wait for a demoted broker.
     findings.add(isDemotion(problem) ? 'warning' : 'critical', {
       summary: problem.summary.replace(/^broker/, 'Broker'),
       remedy: problem.remedy,
       section: 'cluster',
     });
   }
-  const down = idsOf(brokers.filter((broker) => !isRunning(broker)));
+  // The other end of a bad link still responds to the other brokers, and the link is reported above.
+  const isBehindBadLink = ({ id, status }: BrokerHealth): boolean =>
+    hasController &&
+    status === 'unreachable' &&
+    brokerProblems.some(
+      ({ kind, broker, peer }) =>
+        kind !== 'recovering' && [id, brokerId].every((end) => end === broker || end === peer),
+    );
+  const down = idsOf(brokers.filter((broker) => !isRunning(broker) && !isBehindBadLink(broker)));
   if (down.length > 0) {
     findings.add('warning', {
       summary: `No response from ${named('broker', down)}`,
@@ -86,7 +99,7 @@ export function assessPartitions(findings: Findings, cluster: ClusterFacts, topi
     findings.add('warning', {
       summary: `${counted(underReplicated, 'under-replicated partition')}${including((topic) => topic.isUnderReplicated)}`,
       remedy: cluster.brokerProblems?.some(({ kind }) => kind === 'demoted')
-        ? 'A demoted broker is kept out of the in-sync replicas, so that producers do not wait for it.'
+        ? 'A demoted broker is kept out of the in-sync replicas, so that producers do not wait for it. Writes still wait where a partition needs it; "streambus cluster status" counts those.'
         : 'Replicas catch up once their broker runs. If it does, check its disk and its network.',
       section: 'cluster',
     });

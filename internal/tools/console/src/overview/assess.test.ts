@@ -159,3 +159,35 @@ it.each([
     brokers: [{ id: 0 }, { id: 1, problem: kind }],
   });
 });
+
+describe('a sick broker', () => {
+  const link = {
+    kind: 'demoted',
+    broker: 0,
+    symptom: 'link',
+    peer: 1,
+    sinceMs: 0,
+    partitions: [],
+    summary: 'Link',
+    remedy: '',
+  };
+  const problemsOf = (changes: Partial<ClusterFacts>) => assess({ ...healthy, ...withCluster(changes) }).problems;
+
+  it('does not call the other end of its cut link down', () => {
+    const brokers = [broker, { ...broker, id: 1, status: 'unreachable' }];
+    expect(problemsOf({ brokers, brokerProblems: [link] })).toMatchObject([{ summary: 'Link' }]);
+    expect(problemsOf({ brokers, brokerProblems: [{ ...link, peer: 2 }] })[1]?.summary).toBe(
+      'No response from broker 1',
+    );
+  });
+
+  it('says that a demotion may not relieve every partition', () => {
+    const problems = problemsOf({ brokerProblems: [link], partitions: { ...partitions, underReplicated: 1 } });
+    expect(problems[1]?.remedy).toContain('Writes still wait');
+  });
+
+  it('does not claim that the others lack a controller while it is isolated', () => {
+    const [first] = problemsOf({ hasController: false, brokerProblems: [{ ...link, kind: 'isolated', peer: null }] });
+    expect(first?.summary).toContain('or broker 0 is cut off');
+  });
+});

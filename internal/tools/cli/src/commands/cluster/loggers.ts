@@ -2,12 +2,13 @@ import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../../client/connection.ts';
-import { runningBrokers } from '../../client/describe-brokers.ts';
+import { isUnreachableAndDrained, runningBrokers } from '../../client/describe-brokers.ts';
 import { changeSettings, readSettings } from '../../client/dynamic-settings.ts';
-import { createTransport } from '../../client/transport.ts';
+import { type CommandTransport, createTransport } from '../../client/transport.ts';
 import { brokerIdOption, pairsOption, textsOption } from '../../options/options.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
+import { advise } from '../../output/warning.ts';
 
 const examples = `
 Levels are DEBUG, INFO, WARN, ERROR and FATAL, which writes nothing. They last
@@ -46,17 +47,32 @@ export function defineLoggers(command: Command, context: CliContext): void {
     .option('--json', 'print JSON');
   addConnectionOptions(command);
   command.addHelpText('after', examples);
-  command.action((options: LoggersOptions) => run(options, context));
+  command.action(async (options: LoggersOptions) => {
+    const transport = createTransport(await readConnection(options, context), 'cannot reach the loggers');
+    await runLoggers(transport, options, context);
+  });
 }
 
-async function run(options: LoggersOptions, context: CliContext): Promise<void> {
-  const transport = createTransport(await readConnection(options, context), 'cannot reach the loggers');
+export async function runLoggers(
+  transport: CommandTransport,
+  options: LoggersOptions,
+  context: CliContext,
+): Promise<void> {
   const brokers = (await runningBrokers(transport)).filter((id) => id === (options.broker ?? id));
   if (brokers.length === 0) throw new CliError('CLI_FAILED', `broker ${options.broker} is not running`);
   const shown: ShownLogger[] = [];
   for (const broker of brokers) {
     const read = () => readSettings(transport, 'brokerLogger', String(broker));
-    const names = (await read()).map(({ name }) => name);
+    const loggers = await read().catch(async (thrown: unknown) => {
+      if (brokers.length === 1 || !(await isUnreachableAndDrained(transport, broker, thrown))) throw thrown;
+      advise(
+        context,
+        `broker ${broker} is drained and unreachable, so its log levels are neither shown nor changed`,
+        'SB_PARTIAL_RESULT',
+      );
+    });
+    if (loggers === undefined) continue;
+    const names = loggers.map(({ name }) => name);
     const changes = [
       ...(options.set ?? []).map(([logger, level]) => [fullName(logger, names), level.toUpperCase()] as const),
       ...(options.unset ?? []).map((logger) => [fullName(logger, names), null] as const),

@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../../client/connection.ts';
-import { brokerIds } from '../../client/describe-brokers.ts';
+import { brokerIds, isUnreachableAndDrained } from '../../client/describe-brokers.ts';
 import { changeSettings, type DynamicSetting, readDynamicSettings } from '../../client/dynamic-settings.ts';
 import { atBootstrap, type CommandTransport, createTransport } from '../../client/transport.ts';
 import { addAliases } from '../../options/kafka-options.ts';
@@ -40,12 +40,17 @@ export function defineSettings(command: Command, context: CliContext): void {
   addAliases(command, { '--add-config': '--set', '--delete-config': '--unset' });
   addConnectionOptions(command);
   command.addHelpText('after', examples);
-  command.action((options: SettingsOptions) => run(options, context));
+  command.action(async (options: SettingsOptions) => {
+    const transport = createTransport(await readConnection(options, context), 'cannot reach the settings');
+    await runSettings(transport, options, context);
+  });
 }
 
-async function run(options: SettingsOptions, context: CliContext): Promise<void> {
-  const connection = await readConnection(options, context);
-  const transport = createTransport(connection, 'cannot reach the settings');
+export async function runSettings(
+  transport: CommandTransport,
+  options: SettingsOptions,
+  context: CliContext,
+): Promise<void> {
   const changes = [...(options.set ?? []), ...(options.unset ?? []).map((key) => [key, null] as const)];
   if (options.set !== undefined) {
     const { requireKnownSetting } = await import('../../client/known-settings.ts');
@@ -61,9 +66,13 @@ async function run(options: SettingsOptions, context: CliContext): Promise<void>
     const problem = down.includes(options.broker) ? 'is not running' : 'is not a member of the cluster';
     throw new CliError('CLI_FAILED', `cannot show the settings of broker ${options.broker}: it ${problem}`);
   }
-  const settings = await readAll(transport, running.filter(isSelected), (id, thrown) => {
-    // The change has been made, so a broker that clients cannot reach must not fail the command.
-    if (changes.length === 0 || !(thrown instanceof CliError)) throw thrown;
+  const settings = await readAll(transport, running.filter(isSelected), async (id, thrown) => {
+    // Once a change has been made, no broker that clients cannot reach may fail the command.
+    const isOptional =
+      changes.length > 0
+        ? thrown instanceof CliError
+        : options.broker === undefined && (await isUnreachableAndDrained(transport, id, thrown));
+    if (!isOptional) throw thrown;
     advise(context, `broker ${id} did not report its own settings, so they are not shown`, 'SB_PARTIAL_RESULT');
   });
   for (const id of down.filter(isSelected))
@@ -82,7 +91,7 @@ async function checkRemovals(transport: CommandTransport, { unset, broker }: Set
 async function readAll(
   transport: CommandTransport,
   brokers: readonly number[],
-  onFailure: (broker: number, thrown: unknown) => undefined,
+  onFailure: (broker: number, thrown: unknown) => Promise<undefined>,
 ): Promise<readonly DynamicSetting[]> {
   const settings = [...(await readDynamicSettings(transport))];
   for (const id of brokers) {

@@ -7,7 +7,8 @@ import { formatBrokerProblems, readBrokerProblems } from '../../client/broker-pr
 import { findTightBudgets, formatBudgets } from '../../client/budgets.ts';
 import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
 import { readConnection } from '../../client/connection.ts';
-import type { ClusterDescription } from '../../client/described-cluster.ts';
+import { describeWaitingWrites } from '../../client/demotions.ts';
+import type { BrokerDescription, ClusterDescription } from '../../client/described-cluster.ts';
 import { formatDiskProblems, formatUnknownDisks, readDisks, requireDiskSpace } from '../../client/disks.ts';
 import { readListeners } from '../../client/known-brokers.ts';
 import { formatNearMisses, readNearMisses } from '../../client/near-misses.ts';
@@ -51,6 +52,7 @@ async function showStatus(options: StatusOptions, context: CliContext): Promise<
   const sections = [
     formatCluster(cluster, health.brokerProblems),
     formatBrokerProblems(health),
+    await describeWaitingWrites(transport, health.brokerProblems),
     formatSingleReplicas(cluster),
     listenerProblem === null ? '' : `${listenerProblem}\n`,
     formatDiskProblems(disks),
@@ -96,15 +98,23 @@ function formatCluster(
   const headings = ['BROKER', 'STATUS', 'ADDRESS', 'RACK', ...machine, 'LEADS', 'REPLICAS', 'METADATA', 'LAG'];
   if (problems.length > 0) headings.push('PROBLEM');
   return `cluster ${clusterId}  controller=${controller < 0 ? 'none' : controller}
-${formatTable(headings, rows)}${counts.partitions} partitions, ${counts.underReplicated} under-replicated, ${counts.offline} offline\n${counts.offline > 0 && counts.waitsFor === null ? offlineAdvice : ''}${formatLost(counts.lostReplicas)}${counts.waitsFor === null ? formatAbsentVoters(brokers) : ''}`;
+${formatTable(headings, rows)}${counts.partitions} partitions, ${counts.underReplicated} under-replicated, ${counts.offline} offline\n${counts.offline > 0 && counts.waitsFor === null ? offlineAdvice : ''}${formatLost(counts.lostReplicas)}${counts.waitsFor === null ? formatAbsentVoters(brokers, problems) : ''}`;
 }
 
-function formatAbsentVoters(brokers: ClusterDescription['brokers']): string {
+export function formatAbsentVoters(
+  brokers: readonly Pick<BrokerDescription, 'id' | 'status' | 'metadata'>[],
+  problems: readonly Pick<BrokerProblem, 'kind' | 'broker'>[],
+): string {
   const voters = brokers.filter(({ metadata }) => metadata === 'voter' || metadata === 'leader');
   const absent = voters.filter(({ status }) => status !== 'active' && status !== 'draining').map(({ id }) => id);
   if (absent.length === 0) return '';
   const spare = voters.length - absent.length - (Math.floor(voters.length / 2) + 1);
-  return `voters of the metadata quorum that are down: ${absent.join(', ')}. The quorum tolerates ${spare > 0 ? `${spare} more failure` : 'no further failure'}.
+  const tolerance = `The quorum tolerates ${spare > 0 ? `${spare} more failure` : 'no further failure'}.`;
+  // An isolated broker runs, and is reported with a remedy of its own.
+  const down = absent.filter((id) => !problems.some(({ kind, broker }) => kind === 'isolated' && broker === id));
+  if (down.length === 0)
+    return `ids of the voters of the metadata quorum that are isolated: ${absent.join(', ')}. ${tolerance}\n`;
+  return `ids of the voters of the metadata quorum that are down: ${down.join(', ')}. ${tolerance}
 Start them, or remove those that are lost: "streambus cluster remove ID --move" gives the vote to a learner, if there is one.
 If one is running, check its disk and its network.\n`;
 }

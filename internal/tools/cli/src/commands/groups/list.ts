@@ -11,6 +11,7 @@ import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../../client/connection.ts';
+import { isUnreachableAndDrained } from '../../client/describe-brokers.ts';
 import { isGone } from '../../client/groups/found-groups.ts';
 import { describeFailures } from '../../client/refusals.ts';
 import { readAcrossFailover } from '../../client/silent-brokers.ts';
@@ -64,7 +65,10 @@ export async function printGroups(
 }
 
 async function readGroups(transport: AdminTransport) {
-  const { groups, errors } = await listGroups(transport);
+  const { groups, errors: failures } = await listGroups(transport);
+  // Without the offsets topic in the metadata, `listGroups` cannot tell that a broker coordinates nothing.
+  const errors = new Map(failures);
+  for (const [id, error] of failures) if (await isUnreachableAndDrained(transport, id, error)) errors.delete(id);
   const active = groups.filter(({ state }) => state !== 'Empty');
   const [described, progress] = await Promise.all([describeGroups(transport, active), readProgress(transport, groups)]);
   return { groups, errors, described, progress };
