@@ -109,3 +109,18 @@ it('a proposal in the log of a leader that has lost its quorum ends with an unkn
   });
   expect(node.status()).toMatchObject({ queuedProposals: 0, queuedProposalBytes: 0 });
 });
+
+it('calls on a follower without a link to the leader wait until a node that reaches both leads', async () => {
+  await using cluster = await startTestCluster(createJournal);
+  const leader = await cluster.leader();
+  const follower = (leader % 3) + 1;
+  const { node, machine } = cluster.member(follower);
+  cluster.hub.cut(leader, follower);
+  const written = node.proposeOnce(encode('waits'));
+  await cluster.clock.advance(20_000);
+  await cluster.clock.until(cluster.member(leader).node.propose(encode('continues')));
+  expect([node.status().leader, machine.entries]).toEqual([0, []]);
+  await cluster.clock.until(cluster.member(leader).node.transferLeadership((follower % 3) + 1));
+  await cluster.clock.until(written);
+  expect(machine.entries).toEqual(['continues', 'waits']);
+});

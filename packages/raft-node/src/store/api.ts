@@ -6,7 +6,7 @@ import type { Table } from './table.ts';
 export interface StartStoreOptions extends Omit<StartRaftNodeOptions, 'stateMachine'> {}
 
 export interface StoreCallOptions {
-  /** Ends the wait. Without it or `timeoutMs`, a call waits until a majority of the nodes is reachable. */
+  /** Ends the wait. Without it or `timeoutMs`, a call waits until this node reaches a leader with a majority. */
   readonly signal?: AbortSignal | undefined;
   /** Ends the wait after this time, with `RAFT_NODE_ABORTED` like the signal. */
   readonly timeoutMs?: number | undefined;
