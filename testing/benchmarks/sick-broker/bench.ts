@@ -15,6 +15,7 @@ import {
   startClient,
   tunedSettings,
 } from '../src/sick-broker/clients.ts';
+import { measureCost } from '../src/sick-broker/cost.ts';
 import { type IncidentName, incidents } from '../src/sick-broker/incidents.ts';
 import { Machines } from '../src/sick-broker/machines.ts';
 import {
@@ -40,6 +41,7 @@ const { values } = parseArgs({
     'warm-up': { type: 'string' },
     return: { type: 'boolean', default: false },
     'full-load': { type: 'string' },
+    cost: { type: 'string' },
     'librdkafka-settings': { type: 'string', default: tunedSettings.librdkafka },
     'java-settings': { type: 'string', default: tunedSettings.java },
     checkout: { type: 'string' },
@@ -51,6 +53,7 @@ const names = readParts('clients', values.clients, clientNames);
 const durationMs = 1000 * readNumber('seconds', values.seconds);
 const fullLoadMinutes =
   values['full-load'] === undefined ? undefined : readNumber('full-load', values['full-load'], 0.1);
+const costRounds = values.cost === undefined ? undefined : readNumber('cost', values.cost);
 const warmUpSeconds = values['warm-up'] === undefined ? undefined : readNumber('warm-up', values['warm-up'], 0);
 const chosenSystems =
   fullLoadMinutes === undefined ? readParts('systems', values.systems, systems) : (['streambus'] as const);
@@ -80,13 +83,11 @@ else {
 }
 printMachine();
 
-/**
- * Kafka keeps its cluster, which takes long to warm up. The others get a new one for each incident: StreamBus waits
- * longer with each demotion before the broker leads again, and NATS does not move leaders back.
- */
+/** A cluster takes long to warm up, so it is kept. NATS does not move leaders back, and gets a new one for each incident. */
 async function runIncidents(system: System): Promise<void> {
   await using outer = new AsyncDisposableStack();
-  const kept = system === 'kafka' ? await startBench(outer, system, 'all') : undefined;
+  const kept = system === 'nats' ? undefined : await startBench(outer, system, 'all');
+  if (system === 'streambus' && kept && costRounds) await measureCost(kept, costRounds);
   for (const cell of cells) {
     await using stack = new AsyncDisposableStack();
     const bench = kept ?? (await startBench(stack, system, `${cell.name}-${cell.victim}`, cell.victim));
@@ -121,7 +122,7 @@ async function startBench(
   const tuned = { librdkafka: values['librdkafka-settings'], java: values['java-settings'] };
   const clients: Client[] = [];
   for (const name of names) if (canUse(system, name)) clients.push(await startClient(cluster, name, addresses, tuned));
-  await sleep(1000 * (warmUpSeconds ?? { streambus: 10, kafka: 60, nats: 3 }[system]), undefined, { signal });
+  await sleep(1000 * (warmUpSeconds ?? { streambus: 60, kafka: 60, nats: 3 }[system]), undefined, { signal });
   const bench = { cluster, clients, signal };
   await waitUntilHealthy(bench);
   for (const demotion of listDemotions(cluster, startedMs)) console.log(`\ndemoted during the warm-up: ${demotion}`);

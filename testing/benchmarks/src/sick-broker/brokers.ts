@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { type ClientCommand, javaLibraries } from '@streambus-testing/ecosystem';
-import { type LineProcess, type Remote, runOrThrow, startRemote } from '@streambus-testing/harness';
+import { type LineProcess, ownBinary, type Remote, runOrThrow, startRemote } from '@streambus-testing/harness';
 import { cpuTimeMs } from '../broker/process-usage.ts';
 import { kafkaJavaOptions } from '../cluster/start.ts';
 import type { Machines } from './machines.ts';
@@ -136,6 +136,12 @@ export function findController({ system, machines, operator }: Cluster): Promise
   return system === 'nats'
     ? operator.call('findMetaLeader', host)
     : operator.call('findController', `${host}:${ports.clients}`);
+}
+
+/** Runs a command of `streambus` on the clients' machine. */
+export function runCommand({ machines, addresses }: Cluster, ...words: readonly string[]): Promise<string> {
+  const command = [ownBinary, ...words, `--bootstrap=${addresses.join()}`];
+  return runOrThrow('ip', ...machines.inside(clientsId, process.execPath, ...command));
 }
 
 /** Describes the demotions that controllers have logged since a time, relative to it. */

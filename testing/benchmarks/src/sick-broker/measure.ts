@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { quantile } from '../statistics.ts';
 import { printTable } from '../table.ts';
-import { type Cluster, findController, listDemotions } from './brokers.ts';
+import { type Cluster, findController, listDemotions, runCommand } from './brokers.ts';
 import type { Client } from './clients.ts';
 import { type IncidentName, incidents, type Target } from './incidents.ts';
 import type { Flood } from './operator-program.ts';
@@ -19,6 +19,8 @@ export interface Bench {
 }
 
 const arrivalTimeoutMs = 90_000;
+/** After this time, the brokers' measurements no longer show a fault that has ended. */
+const measuredWindowMs = 4000;
 const healthyTimeoutMs = 300_000;
 
 export async function chooseTarget(cluster: Cluster, kind: VictimKind): Promise<Target> {
@@ -66,6 +68,7 @@ export async function measureIncident(
   const measured = await sleep(durationMs, undefined, { signal }).then(window.end).finally(heal);
   await report(bench, title, measured);
   if (!awaitsReturn) return;
+  if (cluster.system === 'streambus') await endDemotions(bench);
   await waitUntilHealthy(bench);
   const returnedMs = Date.now();
   await waitForArrivals(bench, measured.endedMs, returnedMs + 1000);
@@ -75,6 +78,16 @@ export async function measureIncident(
   console.log(
     `healthy ${Math.round((returnedMs - measured.endedMs) / 1000)} s later; longest ms until then: ${longest.join(', ')}`,
   );
+}
+
+/** A demotion lasts twice as long as the one before, so a series of incidents would take hours. */
+async function endDemotions({ cluster, signal }: Bench): Promise<void> {
+  await sleep(measuredWindowMs, undefined, { signal });
+  const status: { brokerProblems: { broker: number; kind: string }[] } = JSON.parse(
+    await runCommand(cluster, 'cluster', 'status', '--json'),
+  );
+  for (const { broker, kind } of status.brokerProblems)
+    if (kind === 'demoted' || kind === 'recovering') await runCommand(cluster, 'cluster', 'resume', `${broker}`);
 }
 
 const floods: Readonly<Record<string, Flood>> = {
