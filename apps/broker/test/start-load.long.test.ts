@@ -12,7 +12,7 @@ const maxSourceBytes = 3_450_000;
 /** Parts of the bundle that no start needs. */
 const laterParts = [
   ...['certs', 'cluster', 'console', 'dist', 'exposition', 'http-server', 'pino-pretty'],
-  ...['load-credentials', 'peer-watch'],
+  ...['load-credentials', 'peer-watch', 'rare-handlers'],
   ...['registry-http', 'running-registry', 'webapi'],
 ];
 

@@ -1,4 +1,5 @@
 import type { ControllerHandler, Quorum } from '@streambus/cluster';
+import { apis } from '@streambus/kafka';
 import type { Authorizer } from '@streambus/security';
 import type { Handler } from '@streambus/server';
 import type { BrokerPorts } from '@streambus/settings';
@@ -7,7 +8,6 @@ import { warnWithoutPermissions } from './access/broker-authorizer.ts';
 import { Refusals, withRefusals } from './access/refusals.ts';
 import { withAudit } from './audit/audit-log.ts';
 import { type AuditedApi, auditedApis } from './audit/changes.ts';
-import { alterReplicaLogDirsHandler } from './cluster/alter-replica-log-dirs.ts';
 import { apiVersionsHandler } from './cluster/api-versions.ts';
 import { describeClusterHandler, describeLogDirsHandler } from './cluster/cluster.ts';
 import { describeDisksHandler } from './cluster/describe-disks.ts';
@@ -17,10 +17,8 @@ import { manageBrokersHandler } from './cluster/manage-brokers.ts';
 import { raftVoterHandlers } from './cluster/raft-voters.ts';
 import { alterPartitionReassignmentsHandler, listPartitionReassignmentsHandler } from './cluster/reassignments.ts';
 import { unregisterBrokerHandler } from './cluster/unregister-broker.ts';
-import { updateFeaturesHandler } from './cluster/update-features.ts';
 import { alterConfigsHandler, incrementalAlterConfigsHandler } from './configs/alter-configs.ts';
 import { describeConfigsHandler } from './configs/describe-configs.ts';
-import { listConfigResourcesHandler } from './configs/list-config-resources.ts';
 import { consumerGroupDescribeHandler, consumerGroupHeartbeatHandler } from './groups/consumer-groups.ts';
 import { describeLagsHandler } from './groups/describe-lags.ts';
 import { findCoordinatorHandler } from './groups/find-coordinator.ts';
@@ -28,27 +26,21 @@ import { deleteGroupsHandler, describeGroupsHandler, listGroupsHandler } from '.
 import { heartbeatHandler, joinGroupHandler, leaveGroupHandler, syncGroupHandler } from './groups/group-membership.ts';
 import { offsetCommitHandler, offsetDeleteHandler, offsetFetchHandler } from './groups/group-offsets.ts';
 import { txnOffsetCommitHandler } from './groups/transaction-offsets.ts';
-import { alterClientQuotasHandler } from './quotas/alter-client-quotas.ts';
-import { describeClientQuotasHandler } from './quotas/describe-client-quotas.ts';
 import { deleteRecordsHandler } from './records/delete-records.ts';
 import { fetchHandler } from './records/fetch.ts';
 import { listOffsetsHandler } from './records/list-offsets.ts';
 import { offsetForLeaderEpochHandler } from './records/offset-for-leader-epoch.ts';
 import { produceHandler } from './records/produce.ts';
 import type { BrokerAppendHooks, ProduceHooks } from './records/produce-hooks.ts';
-import { describeProducersHandler } from './records/producers.ts';
+import { loadLater } from './responses/load-later.ts';
 import { withNodeZero } from './responses/node-ids.ts';
 import { withoutRepeatedNames } from './responses/repeated-names.ts';
 import { securityHandlers } from './security/security-handlers.ts';
 import type { BrokerServices } from './services/services.ts';
 import { shareFetchHandlers } from './share-fetch/share-handlers.ts';
 import type { ShareHooks } from './share-fetch/shared-partition.ts';
-import { alterShareGroupOffsetsHandler, deleteShareGroupOffsetsHandler } from './share-groups/change-offsets.ts';
 import { describeShareGroupOffsetsHandler } from './share-groups/describe-offsets.ts';
 import { shareGroupDescribeHandler, shareGroupHeartbeatHandler } from './share-groups/membership.ts';
-import { streamsGroupDescribeHandler } from './streams-groups/describe.ts';
-import { streamsGroupHeartbeatHandler } from './streams-groups/heartbeat.ts';
-import { updateTopologyDescriptionHandler } from './streams-groups/update-description.ts';
 import { getTelemetrySubscriptionsHandler, pushTelemetryHandler } from './telemetry/telemetry.ts';
 import { createPartitionsHandler } from './topics/create-partitions.ts';
 import { createTopicsHandler } from './topics/create-topics.ts';
@@ -58,6 +50,8 @@ import { describeTopicSizesHandler } from './topics/describe-topic-sizes.ts';
 import { findTopicsHandler } from './topics/find-topics.ts';
 import { metadataHandler } from './topics/metadata.ts';
 import { transactionHandlers } from './transactions/transaction-handlers.ts';
+
+const rare = (): Promise<typeof import('./rare-handlers.ts')> => import('./rare-handlers.ts');
 
 /** Creates the handlers of requests that only the controller serves. */
 export function createControllerHandlers(
@@ -109,9 +103,11 @@ export function createHandlers(
     describeLagsHandler(services),
     consumerGroupHeartbeatHandler(services),
     consumerGroupDescribeHandler(services),
-    streamsGroupHeartbeatHandler(services),
-    streamsGroupDescribeHandler(services),
-    updateTopologyDescriptionHandler(services),
+    loadLater(apis.streamsGroupHeartbeat, async () => (await rare()).streamsGroupHeartbeatHandler(services)),
+    loadLater(apis.streamsGroupDescribe, async () => (await rare()).streamsGroupDescribeHandler(services)),
+    loadLater(apis.streamsGroupTopologyDescriptionUpdate, async () =>
+      (await rare()).updateTopologyDescriptionHandler(services),
+    ),
     createTopicsHandler(services),
     deleteTopicsHandler(services, extensions.prepareDeletion),
     deleteRecordsHandler(services),
@@ -122,23 +118,23 @@ export function createHandlers(
     createPartitionsHandler(services),
     deleteGroupsHandler(services),
     incrementalAlterConfigsHandler(services),
-    listConfigResourcesHandler(services),
+    loadLater(apis.listConfigResources, async () => (await rare()).listConfigResourcesHandler(services)),
     offsetDeleteHandler(services),
     describeClusterHandler(services),
     describeTopicPartitionsHandler(services),
     findTopicsHandler(services),
     describeTopicSizesHandler(services),
     describeDisksHandler(services),
-    alterReplicaLogDirsHandler(services),
-    describeProducersHandler(services),
+    loadLater(apis.alterReplicaLogDirs, async () => (await rare()).alterReplicaLogDirsHandler(services)),
+    loadLater(apis.describeProducers, async () => (await rare()).describeProducersHandler(services)),
     electLeadersHandler(services),
     alterPartitionReassignmentsHandler(services),
     listPartitionReassignmentsHandler(services),
     getTelemetrySubscriptionsHandler(services),
     pushTelemetryHandler(services),
-    updateFeaturesHandler(services),
-    describeClientQuotasHandler(services),
-    alterClientQuotasHandler(services),
+    loadLater(apis.updateFeatures, async () => (await rare()).updateFeaturesHandler(services)),
+    loadLater(apis.describeClientQuotas, async () => (await rare()).describeClientQuotasHandler(services)),
+    loadLater(apis.alterClientQuotas, async () => (await rare()).alterClientQuotasHandler(services)),
     ...raftVoterHandlers(services),
     ...securityHandlers(services),
     ...shareFetchHandlers(services),
@@ -170,7 +166,7 @@ function shareGroupHandlers(services: BrokerServices): readonly Handler[] {
     shareGroupHeartbeatHandler(services),
     shareGroupDescribeHandler(services),
     describeShareGroupOffsetsHandler(services),
-    alterShareGroupOffsetsHandler(services),
-    deleteShareGroupOffsetsHandler(services),
+    loadLater(apis.alterShareGroupOffsets, async () => (await rare()).alterShareGroupOffsetsHandler(services)),
+    loadLater(apis.deleteShareGroupOffsets, async () => (await rare()).deleteShareGroupOffsetsHandler(services)),
   ] as unknown as readonly Handler[];
 }

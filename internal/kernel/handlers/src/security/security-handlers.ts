@@ -1,5 +1,6 @@
-import { type Api, apis, errorCode } from '@streambus/kafka';
+import { apis, errorCode } from '@streambus/kafka';
 import type { Handler } from '@streambus/server';
+import { loadLater } from '../responses/load-later.ts';
 import type { BrokerServices } from '../services/services.ts';
 
 const noAuthentication = 'this listener does not use authentication: connect without SASL';
@@ -43,16 +44,3 @@ const saslAuthenticateHandler: Handler<typeof apis.saslAuthenticate> = {
     authBytes: new Uint8Array(),
   }),
 };
-
-/** A handler for requests that most brokers never get. Its code is loaded with the first request. */
-function loadLater<A extends Api>(api: A, load: () => Promise<Handler<A>>): Handler<A> {
-  let loading: Promise<Handler<A>> | undefined;
-  const loaded = (): Promise<Handler<A>> => {
-    loading ??= load().catch((thrown: unknown) => {
-      loading = undefined;
-      throw thrown;
-    });
-    return loading;
-  };
-  return { api, handle: async (request, context) => (await loaded()).handle(request, context) };
-}

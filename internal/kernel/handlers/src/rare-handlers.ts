@@ -1,0 +1,12 @@
+// Handlers that most brokers never need. They are loaded together, with the first request for one of them.
+
+export { alterReplicaLogDirsHandler } from './cluster/alter-replica-log-dirs.ts';
+export { updateFeaturesHandler } from './cluster/update-features.ts';
+export { listConfigResourcesHandler } from './configs/list-config-resources.ts';
+export { alterClientQuotasHandler } from './quotas/alter-client-quotas.ts';
+export { describeClientQuotasHandler } from './quotas/describe-client-quotas.ts';
+export { describeProducersHandler } from './records/producers.ts';
+export { alterShareGroupOffsetsHandler, deleteShareGroupOffsetsHandler } from './share-groups/change-offsets.ts';
+export { streamsGroupDescribeHandler } from './streams-groups/describe.ts';
+export { streamsGroupHeartbeatHandler } from './streams-groups/heartbeat.ts';
+export { updateTopologyDescriptionHandler } from './streams-groups/update-description.ts';
