@@ -31,7 +31,7 @@ jobs:
           node-version: 24
           package-manager-cache: false
       # Turbo's results for earlier commits, so that only the changed layers and their dependents are checked.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: .turbo/cache
           key: turbo-${{ github.sha }}

@@ -45,7 +45,7 @@ jobs:
           node-version: 24
           package-manager-cache: false
       # It installs SeaweedFS.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         if: matrix.shard == 'libraries' || matrix.shard == 'clusters'
       # As root, because tests cut networks and mount small disks.
       - run: sudo --preserve-env env "PATH=$PATH" .ci/nightly ${{ matrix.shard }}
