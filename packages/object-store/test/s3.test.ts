@@ -115,6 +115,18 @@ describe('a store that fails for a while', () => {
     await expect(store.put('c', bytes, { ifAbsent: true })).rejects.toMatchObject({ code: 'STORE_CONDITION_FAILED' });
   });
 
+  it('reports a refused write as rejected only if no earlier attempt may have taken effect', async () => {
+    const store = await open();
+    const [denied, unmet] = [failure(403, 'AccessDenied'), failure(412, 'PreconditionFailed')];
+    const put = (key: string) => expect(store.put(key, bytes, { ifAbsent: true })).rejects;
+    first(denied);
+    await put('a').toMatchObject({ code: 'STORE_DENIED', outcome: 'rejected' });
+    first('lost', denied);
+    await put('b').toMatchObject({ code: 'STORE_DENIED', outcome: 'unknown', retriable: false });
+    first('lost', unmet, denied);
+    await put('c').toMatchObject({ code: 'STORE_DENIED', outcome: 'unknown' });
+  });
+
   it('fails after some attempts, with the reason', async () => {
     const store = await open({ options: { maxAttempts: 3 } });
     server.fault = () => failure(503, 'SlowDown');

@@ -3,7 +3,7 @@ import { backoffMs, type Clock, delay, type Random, rethrowProgrammingError, toE
 import type { CachedCredentials, Credentials } from '../credentials/credentials.ts';
 import { type HttpResponse, type SendRequest, textOf } from '../http/http.ts';
 import { elementOf } from '../http/xml.ts';
-import { ObjectStoreError, type ObjectStoreErrorCode } from '../store/errors.ts';
+import { ObjectStoreError, type ObjectStoreErrorCode, withUnknownOutcome } from '../store/errors.ts';
 import { hashInTurns } from '../store/hash.ts';
 import { conditionalStores } from '../store/require-conditions.ts';
 import { isRegion } from './endpoint.ts';
@@ -75,16 +75,20 @@ export class S3Client {
     const sent = { ...call, headers: { ...call.headers, ...(await checksumOf(call, clock)) } };
     let mayRepeat = false;
     let corrections = 0;
-    for (let attempt = 1; ; attempt++) {
-      const failure = await this.#attempt(sent, bodyHash);
-      if (failure.answer !== undefined) return { ...failure.answer, mayRepeat };
-      mayRepeat ||= failure.error.outcome === 'unknown';
-      // The clock, the region and the credentials may each need one correction.
-      if (failure.isCorrected && ++corrections <= 3) continue;
-      if (!failure.error.retriable || attempt >= maxAttempts || signal.aborted) throw failure.error;
-      await delay(clock, backoffMs(attempt, retryBounds, random), signal).catch(() => {
-        throw failure.error;
-      });
+    try {
+      for (let attempt = 1; ; attempt++) {
+        const failure = await this.#attempt(sent, bodyHash);
+        if (failure.answer !== undefined) return { ...failure.answer, mayRepeat };
+        mayRepeat ||= failure.error.outcome === 'unknown';
+        // The clock, the region and the credentials may each need one correction.
+        if (failure.isCorrected && ++corrections <= 3) continue;
+        if (!failure.error.retriable || attempt >= maxAttempts || signal.aborted) throw failure.error;
+        await delay(clock, backoffMs(attempt, retryBounds, random), signal).catch(() => {
+          throw failure.error;
+        });
+      }
+    } catch (thrown) {
+      throw mayRepeat ? withUnknownOutcome(thrown) : thrown;
     }
   }
 

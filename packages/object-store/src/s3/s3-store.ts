@@ -5,7 +5,7 @@ import { createHttpClient, type HttpClient, type HttpResponse, textOf } from '..
 import { elementOf } from '../http/xml.ts';
 import { checkKey } from '../store/check-key.ts';
 import { checkedStore } from '../store/checked-store.ts';
-import { ObjectStoreError } from '../store/errors.ts';
+import { ObjectStoreError, withUnknownOutcome } from '../store/errors.ts';
 import {
   type ByteRange,
   type ListedObject,
@@ -243,23 +243,35 @@ class S3Store implements ObjectStore {
   async #written(key: string, sizeBytes: number, response: S3Response, writer: string): Promise<ObjectFacts> {
     const { status, headers, mayRepeat } = response;
     if (status < 300) return { sizeBytes, etag: headers['etag'] ?? elementOf(textOf(response), 'ETag') ?? '' };
+    const refusal = conditionFailed(key, this.location);
+    if (mayRepeat) return this.#writtenEarlier(key, response, writer, refusal);
     this.#requireBucket(response);
-    // An earlier attempt whose response was lost may be the one that wrote the object.
-    const found = mayRepeat ? await this.#head(key) : undefined;
-    if (found?.writer === writer) return found.facts;
-    throw conditionFailed(key, this.location);
+    throw refusal;
   }
 
   /** S3 forgets an upload when it is completed, is aborted or expires, so only the object tells which has happened. */
-  async #completedEarlier(key: string, response: S3Response, writer: string): Promise<ObjectFacts> {
-    this.#requireBucket(response);
-    const found = await this.#head(key);
-    if (found?.writer === writer) return found.facts;
+  #completedEarlier(key: string, response: S3Response, writer: string): Promise<ObjectFacts> {
     const reason = `${`404 ${codeOf(response) ?? ''}`.trim()}: the multipart upload does not exist; start it again`;
-    throw new ObjectStoreError('STORE_FAILED', `cannot write ${JSON.stringify(key)} in ${this.location}: ${reason}`, {
-      // An earlier attempt may have written an object that was replaced since.
-      outcome: response.mayRepeat ? 'unknown' : 'rejected',
-    });
+    const message = `cannot write ${JSON.stringify(key)} in ${this.location}: ${reason}`;
+    return this.#writtenEarlier(
+      key,
+      response,
+      writer,
+      new ObjectStoreError('STORE_FAILED', message, { outcome: 'rejected' }),
+    );
+  }
+
+  /** An earlier attempt whose response was lost may be the one that wrote the object. @throws `refusal` otherwise */
+  async #writtenEarlier(key: string, response: S3Response, writer: string, refusal: Error): Promise<ObjectFacts> {
+    try {
+      this.#requireBucket(response);
+      const found = await this.#head(key);
+      if (found?.writer === writer) return found.facts;
+      throw refusal;
+    } catch (thrown) {
+      // That attempt may have written an object that cannot be read, or was replaced since.
+      throw response.mayRepeat ? withUnknownOutcome(thrown) : thrown;
+    }
   }
 
   #requireBucket(response: HttpResponse): void {

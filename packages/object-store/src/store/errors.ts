@@ -4,7 +4,7 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  * Error codes of an {@link ObjectStore}.
  *
  * - `STORE_NOT_FOUND`: there is no such object.
- * - `STORE_CONDITION_FAILED`: the condition of a write is not met; nothing was written.
+ * - `STORE_CONDITION_FAILED`: the condition of a write is not met; nothing was written, unless `outcome` is `unknown`.
  * - `STORE_DENIED`: the credentials are missing, wrong or lack a permission.
  * - `STORE_MISSING`: the bucket or directory does not exist.
  * - `STORE_FULL`: no space is left. Retriable.
@@ -43,6 +43,13 @@ export class ObjectStoreError extends StreamBusError<ObjectStoreErrorCode> {
 /** Whether a thrown value is an {@link ObjectStoreError} with this code. */
 export function isStoreError(thrown: unknown, code: ObjectStoreErrorCode): boolean {
   return thrown instanceof ObjectStoreError && thrown.code === code;
+}
+
+/** The error of a write of which an earlier attempt may have taken effect, whatever happened to the last one. */
+export function withUnknownOutcome(thrown: unknown): unknown {
+  if (!(thrown instanceof ObjectStoreError) || thrown.outcome === 'unknown') return thrown;
+  const { code, message, retriable, cause } = thrown;
+  return new ObjectStoreError(code, message, { retriable, cause, outcome: 'unknown' });
 }
 
 export function invalidArgument(message: string): ObjectStoreError {
