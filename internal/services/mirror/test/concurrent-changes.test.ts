@@ -20,7 +20,7 @@ import { createLocalProposer } from '@streambus/metadata/testing';
 import { silentLogger } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { createSeededRandom } from '@streambus/runtime/testing';
-import { given, useBroker } from '@streambus-testing/broker';
+import { createTopic, given, useBroker } from '@streambus-testing/broker';
 import { expect, it, onTestFinished } from 'vitest';
 import { MirrorService } from '../src/mirror-service.ts';
 
@@ -225,4 +225,14 @@ it('describes a mirror whose list of names exceeds the size of a protocol string
   const response = await send(0, 'list', {});
   expect(response).toMatchObject({ mirrors: [{ problem: '' }] });
   expect(() => encodeResponse(manageMirrors, 2, 0, response)).not.toThrow();
+});
+
+it('lists the losses of a forced stop again when it is repeated', async () => {
+  const { send, create } = await startTarget();
+  await create(0);
+  await createTopic(source.client, 'uncopied');
+  const { message } = given((await send(0, 'stop', {})).mirrors[0]?.missing?.[0]);
+  expect(JSON.stringify(await send(0, 'stop', {}))).toContain(message);
+  await create(0);
+  expect(JSON.stringify(await send(0, 'stop', {}))).not.toContain('accepted by');
 });

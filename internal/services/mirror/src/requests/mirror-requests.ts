@@ -36,6 +36,7 @@ import type { DescribedMirror, DescribedPartition, MirrorReport } from '../ports
 import { returnCommands } from '../returning/begin-return.ts';
 import { findSurplus } from '../returning/find-surplus.ts';
 import { describeRanges } from '../returning/uncopied-ranges.ts';
+import { AcceptedLosses } from './accepted-losses.ts';
 import {
   describeUnmatchedNames,
   requireAbsent,
@@ -72,9 +73,11 @@ interface Dependencies extends ComparisonDependencies {
 /** Handles authorized mirror requests. */
 export class MirrorRequests {
   readonly #dependencies: Dependencies;
+  readonly #losses: AcceptedLosses;
 
   constructor(dependencies: Dependencies) {
     this.#dependencies = dependencies;
+    this.#losses = new AcceptedLosses(dependencies);
   }
 
   async respond(request: MirrorRequest, version: number): Promise<MirrorResponse> {
@@ -99,6 +102,7 @@ export class MirrorRequests {
         return { mirrors: await this.#list(name, given) };
       case 'create': {
         const findings = await this.#change(name, () => this.#create(name, given));
+        this.#losses.forget(name);
         using comparison = new Comparison(this.#dependencies, this.#find(name));
         const missing = version < 3 ? null : [...(await comparison.omissions())];
         const advice = [...findings.advice, ...(version < 3 ? [] : await comparison.leftOut())];
@@ -114,8 +118,11 @@ export class MirrorRequests {
       case 'resume':
         await this.#change(name, () => this.#setState(this.#find(name), 'active'));
         return { mirrors: await this.#listChanged(name) };
-      case 'stop':
-        return this.#stop(await this.#findLatest(name), request, version);
+      case 'stop': {
+        const earlier = this.#losses.describe(name);
+        const outcome = await this.#stop(await this.#findLatest(name, earlier), request, version);
+        return { ...outcome, advice: [...earlier, ...(outcome.advice ?? [])] };
+      }
       default:
         throw new Refusal('INVALID_REQUEST', `there is no action ${request.action}`);
     }
@@ -134,16 +141,17 @@ export class MirrorRequests {
     }
   }
 
-  #find(name: string): MirrorDefinition {
+  #find(name: string, advice: readonly string[] = []): MirrorDefinition {
     const found = mirrorsIn(this.#dependencies.store.state).find((mirror) => mirror.name === name);
-    if (found === undefined) throw new Refusal('RESOURCE_NOT_FOUND', `there is no mirror ${name}`);
+    if (found === undefined)
+      throw new Refusal('RESOURCE_NOT_FOUND', `there is no mirror ${name}`, { advice, uncopied: [] });
     return found;
   }
 
   /** With old patterns a stop would compare too little, and a write would bring a stopped mirror back. */
-  async #findLatest(name: string): Promise<MirrorDefinition> {
+  async #findLatest(name: string, advice: readonly string[] = []): Promise<MirrorDefinition> {
     await this.#dependencies.store.read({ barrier: true });
-    return this.#find(name);
+    return this.#find(name, advice);
   }
 
   async #list(name: string, options: ReadonlyMap<string, string>): Promise<readonly DescribedMirror[]> {
@@ -294,7 +302,8 @@ export class MirrorRequests {
   async #stop(mirror: MirrorDefinition, request: MirrorRequest, version: number): Promise<Outcome> {
     const { store, topicsOf } = this.#dependencies;
     const isWanted = request.topics.length === 0 ? () => true : createTopicFilter(request.topics.join(','));
-    const result = await stopTopics(this.#dependencies, mirror, request);
+    const onLoss = (losses: readonly string[]): void => this.#losses.record(mirror.name, losses);
+    const result = await stopTopics(this.#dependencies, mirror, { ...request, onLoss });
     const { missing, isStopped, isCatchingUp } = result;
     // A client of version 0 would take the response for a success.
     if (version === 0 && missing.length > 0) {

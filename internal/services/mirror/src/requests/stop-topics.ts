@@ -48,6 +48,8 @@ export interface StopOptions {
   /** None for the whole mirror. */
   readonly topics: readonly string[];
   readonly acceptLoss: boolean;
+  /** Called before the loss becomes final, because the stop may fail after that. */
+  readonly onLoss?: (losses: readonly string[]) => void;
 }
 
 /** The result of {@link stopTopics}. */
@@ -74,10 +76,11 @@ type Partitions = ReadonlyMap<string, ReportedPartition>;
 export async function stopTopics(
   dependencies: Dependencies,
   mirror: MirrorDefinition,
-  { topics: patterns, acceptLoss }: StopOptions,
+  options: StopOptions,
   haltsLeft: number = maxHalts,
 ): Promise<StopResult> {
-  const { store, topicsOf, logger } = dependencies;
+  const { store, topicsOf } = dependencies;
+  const { topics: patterns, acceptLoss } = options;
   const { name } = mirror;
   const isWhole = patterns.length === 0;
   const stepTimeoutMs = acceptLoss ? failoverStepTimeoutMs : undefined;
@@ -107,17 +110,14 @@ export async function stopTopics(
   if (verdict.missing.length > 0 && !acceptLoss) {
     const refused = await refuse(verdict, false);
     if (haltsLeft === 1 || !mayBeDeliveries(verdict.missing)) return refused;
-    return await stopTopics(dependencies, mirror, { topics: patterns, acceptLoss }, haltsLeft - 1);
+    return await stopTopics(dependencies, mirror, options, haltsLeft - 1);
   }
 
   const advice = isWhole
     ? [...(await comparison.leftOut()), ...(await comparison.surplus())]
     : describeFollowing(name, topics, store.state);
+  if (verdict.missing.length > 0) options.onLoss?.(verdict.missing.map(({ message }) => message));
   const stopped = await finishStop(dependencies, name, topics, drained, verdict.missing.length > 0);
-  if (verdict.missing.length > 0) {
-    const missing = verdict.missing.slice(0, 20).map(({ message }) => message);
-    logger.warn({ mirror: name, missing, count: verdict.missing.length }, 'a mirror was stopped with an accepted loss');
-  }
   const isStopped = comparison.topics.length === 0;
   if (isWhole && topicsOf(name).length === 0) {
     const [refusal] = await submitEach(dependencies, [removalCommand(mirror)]);
