@@ -27,6 +27,10 @@ export const processContext: CliContext = {
   stderr: process.stderr,
   clock: nodeClock,
   disk: createNodeDisk(),
+  handOverFiles:
+    process.geteuid?.() === 0
+      ? async (dataDir) => (await import('./hand-over-files.ts')).handOverFiles(dataDir)
+      : undefined,
   startedAtMs: performance.timeOrigin,
   version: () => version,
   stopSignal,

@@ -85,7 +85,13 @@ export const allowances: readonly Allowance[] = [
     what: 'node:fs/promises',
     why: 'the Disk port has no file modes',
   },
+  {
+    path: 'internal/tools/local-commands/src/setup/machine.ts',
+    what: 'node:fs/promises',
+    why: 'the Disk port has no owners, modes or links',
+  },
   { path: 'internal/kernel/logging/src/testing/', what: 'node:fs', why: 'the Disk port has no named pipes' },
+  { path: 'apps/broker/src/cli/hand-over-files.ts', what: 'node:fs', why: 'the Disk port has no owners' },
   ...['node:fs', 'node:net'].map((what) => ({
     path: 'internal/tools/cli/src/records/pipe.ts',
     what,

@@ -17,6 +17,8 @@ export interface CliContext {
   readonly stderr: TextOutput;
   readonly clock: Clock;
   readonly disk: Disk;
+  /** Set for root: gives the files that a command has written into a data directory to the broker's user. */
+  readonly handOverFiles?: ((dataDir: string) => Promise<void>) | undefined;
   /** Start time of the process, as Unix time in milliseconds. */
   readonly startedAtMs: number;
   /** The version in package.json. */

@@ -3,6 +3,7 @@ import { DiskError, manualPage } from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
 import type { Command } from 'commander';
 import type { LocalContext } from '../base/context.ts';
+import { keepOwner } from '../base/keep-owner.ts';
 
 const help = `
 Run it on the machine of a stopped broker, as the user that runs the broker, and
@@ -45,7 +46,10 @@ async function run(options: RecoverOptions, context: LocalContext): Promise<void
     throw new CliError('CLI_FAILED', `--data-dir ${dataDir} does not exist`);
   const furtherDirs = await findFurtherDirectories(disk, dataDir);
   const dependencies = { disk, clock, random: nodeRandom, inspectReplicas };
-  const result = await recoverCluster({ dataDir, furtherDirs, acceptsLoss }, dependencies).catch((thrown: unknown) => {
+  const recovery = recoverCluster({ dataDir, furtherDirs, acceptsLoss }, dependencies).finally(() =>
+    keepOwner(dataDir, context),
+  );
+  const result = await recovery.catch((thrown: unknown) => {
     if (thrown instanceof DiskError && thrown.code === 'DISK_FULL') {
       const remedy = `free space for two copies of the metadata, for instance by removing ${dataDir}/reserve, and repeat the command`;
       throw new CliError('CLI_FAILED', `the disk is full; ${remedy}: ${thrown.message}`);

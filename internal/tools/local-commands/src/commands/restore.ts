@@ -13,6 +13,7 @@ import { type ObjectStore, openObjectStore } from '@streambus/object-store';
 import { nodeRandom } from '@streambus/runtime/node';
 import type { Command } from 'commander';
 import type { LocalContext } from '../base/context.ts';
+import { keepOwner } from '../base/keep-owner.ts';
 import { type CopySelection, copyFromBackup } from '../restore/copy-from-backup.ts';
 import { describeCopy, describeLosses, describeRestore } from '../restore/describe-restore.ts';
 import { restoreDirectory } from '../restore/restore-directory.ts';
@@ -25,6 +26,7 @@ saved. Start it with "streambus start --data-dir DIR", then add further brokers.
 
 With --bootstrap it copies topics into a running cluster, with their settings
 and the positions of their groups. Records get new offsets there.
+For a deleted queue, --jobs adds its unfinished jobs to a new or existing queue.
 
 If the backup lacks something, or was more than backup.max.delay.ms behind at
 --until, the command says so and exits with 1, unless --accept-loss is given. A
@@ -47,6 +49,7 @@ interface RestoreOptions extends ResultOptions, ConnectionOptions {
   readonly cluster?: string;
   readonly topic?: string;
   readonly as?: string;
+  readonly jobs?: true;
   readonly acceptLoss?: boolean;
   readonly retention?: boolean;
 }
@@ -65,6 +68,7 @@ export function define(command: Command, context: LocalContext): void {
     .option('--cluster <ID>', 'which cluster, if the location has several')
     .option('--topic <NAME>', 'with --bootstrap: only this topic', readTopic)
     .option('--as <NAME>', 'with --topic: the name of the new topic')
+    .option('--jobs', 'with --topic: add the unfinished jobs of this queue again')
     .option('--no-retention', 'with --bootstrap: keep records of any age and size')
     .option('--accept-loss', 'succeed even if the backup is incomplete')
     .option('--json', 'print JSON')
@@ -86,10 +90,7 @@ async function run(options: RestoreOptions, context: LocalContext): Promise<void
   if (isCopy === (dataDir !== undefined)) {
     throw new CliError('CLI_USAGE', 'use either --data-dir, for a new cluster, or --bootstrap, for a running one');
   }
-  if (name !== undefined && topic === undefined) throw new CliError('CLI_USAGE', '--as needs --topic');
-  if (dataDir !== undefined && topic !== undefined) throw new CliError('CLI_USAGE', '--topic needs --bootstrap');
-  if (dataDir !== undefined && options.retention === false)
-    throw new CliError('CLI_USAGE', '--no-retention needs --bootstrap');
+  checkCopyOptions(options);
   if (untilMs !== undefined && untilMs > clock.wallTimeMs()) {
     const message = `--until ${new Date(untilMs).toISOString()} is in the future; without it, the newest state is restored`;
     throw new CliError('CLI_USAGE', message);
@@ -104,11 +105,18 @@ async function run(options: RestoreOptions, context: LocalContext): Promise<void
   const selection = { nodeId: idFromOutside(nodeId), clusterId, untilMs, topic };
   try {
     if (dataDir === undefined) {
-      const choices = { as: name, acceptLoss: options.acceptLoss === true, hasRetention: options.retention };
+      const choices = {
+        as: name,
+        acceptLoss: options.acceptLoss === true,
+        hasRetention: options.retention,
+        asJobs: options.jobs,
+      };
       await copy(store, { ...selection, ...choices }, options, context);
       return;
     }
-    const report = await restoreDirectory(store, dataDir, selection, context);
+    const report = await restoreDirectory(store, dataDir, selection, context).finally(() =>
+      keepOwner(dataDir, context),
+    );
     printResult(
       context,
       options,
@@ -123,6 +131,15 @@ async function run(options: RestoreOptions, context: LocalContext): Promise<void
   }
 }
 
+function checkCopyOptions({ dataDir, topic, as: name, jobs, retention }: RestoreOptions): void {
+  if (name !== undefined && topic === undefined) throw new CliError('CLI_USAGE', '--as needs --topic');
+  if (dataDir !== undefined && topic !== undefined) throw new CliError('CLI_USAGE', '--topic needs --bootstrap');
+  if (dataDir !== undefined && retention === false) throw new CliError('CLI_USAGE', '--no-retention needs --bootstrap');
+  if (jobs && topic === undefined) throw new CliError('CLI_USAGE', '--jobs needs --topic with the name of the queue');
+  if (jobs && retention === false)
+    throw new CliError('CLI_USAGE', '--no-retention does not go with --jobs: a queue keeps all unfinished jobs');
+}
+
 async function copy(
   store: ObjectStore,
   selection: CopySelection,
@@ -134,7 +151,12 @@ async function copy(
     ...context,
     signal: context.stopSignal(),
   });
-  printResult(context, options, { ...withTimes(report), ...result }, describeCopy(report, result));
+  printResult(
+    context,
+    options,
+    { ...withTimes(report), ...result },
+    describeCopy(report, result, options.jobs ? 'unfinished jobs' : 'records'),
+  );
   if (report.problems.length === 0 || selection.acceptLoss) return;
   const advice = 'Nothing was copied. --accept-loss copies everything else';
   throw new CliError('CLI_FAILED', `the backup is incomplete: ${describeLosses(report)}. ${advice}`);

@@ -1,5 +1,5 @@
 import type { CliContext } from '@streambus/cli';
-import { type Disk, DiskError } from '@streambus/runtime';
+import { type Disk, DiskError, fallbackTo } from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
 import {
   aclProtection,
@@ -11,7 +11,7 @@ import {
 } from '@streambus/settings';
 import { readIdentity } from './stored-data.ts';
 
-type Ports = Pick<CliContext, 'clock' | 'disk'>;
+type Ports = Pick<CliContext, 'clock' | 'disk' | 'handOverFiles'>;
 
 /**
  * Refuses the mistakes in a configuration that are harmful only with certain data directories.
@@ -79,10 +79,13 @@ async function refuseNewCluster(
   }
 }
 
-async function hasAcls(directory: string, { disk, clock }: Ports): Promise<boolean> {
+async function hasAcls(directory: string, { disk, clock, handOverFiles }: Ports): Promise<boolean> {
   const { countStoredAcls } = await import('@streambus/cluster/recovery');
   try {
-    return (await countStoredAcls(directory, { disk, clock, random: nodeRandom })) > 0;
+    const count = await countStoredAcls(directory, { disk, clock, random: nodeRandom });
+    // Taking the lock may have created its file.
+    await handOverFiles?.(directory).catch(fallbackTo(undefined));
+    return count > 0;
   } catch (thrown) {
     // A broker is running there, so no other one can start.
     if (thrown instanceof DiskError && thrown.code === 'DISK_LOCKED') return false;
