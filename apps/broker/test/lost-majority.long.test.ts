@@ -1,4 +1,4 @@
-import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { chownSync, mkdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from '@streambus/client';
 import { apis } from '@streambus/kafka';
@@ -188,9 +188,65 @@ it('a machine with several processes keeps the partitions of all of them', async
   expect(new Set(holders.flat())).toEqual(new Set([1, 1001]));
   await Promise.all([first, ...others].map((machine) => machine.lose()));
 
+  const ownerOf = (name: string): number => statSync(join(data(1), name)).uid;
+  if (process.getuid?.() === 0) chownSync(join(data(1), 'high-watermarks'), 54321, 54321);
   const { stdout } = await recover(data(1), '--accept-loss', '--json');
+  expect(ownerOf('broker.json')).toBe(ownerOf('high-watermarks'));
   expect(JSON.parse(stdout)).toMatchObject({ recovered: true, survivors: [1, 1001], lostBrokers: [2, 3] });
   const { bootstrap } = await start(1);
   expect(await replicasOf(bootstrap, 'orders')).toEqual(holders);
   expect(await numbersIn(bootstrap, 'orders')).toHaveLength(600);
+});
+
+it('groups continue where their partitions ended at the recovery, although producers write first', async () => {
+  using directory = makeDirectory();
+  const data = (id: number): string => join(directory.path, `data-${id}`);
+  await using machines = new AsyncDisposableStack();
+  const settings = [...withPeers, '--set', 'share.coordinator.state.topic.num.partitions=2'];
+  const start = async (id: number) => machines.use(await startMachine(id, data(id), id === 1 ? 2 : 1, settings));
+  const [first, ...others] = await Promise.all([start(1), start(2), start(3)]);
+  const { bootstrap } = first;
+  await ask(bootstrap, ...'topics create orders --partitions 6 --replicas 1'.split(' '));
+  const owners = (await replicasOf(bootstrap, 'orders')).flat();
+  const groups = ['billing', 'workers'];
+  await using cluster = connect(bootstrap);
+  const produce = (count: number) =>
+    Promise.all(
+      Array.from({ length: 6 * count }, (_, at) => cluster.send('orders', { partition: at % 6, value: 'tea' })),
+    );
+  const commit = async (offset: number): Promise<void> => {
+    const offsets = owners.map((_, partition) => ({ topic: 'orders', partition, offset }));
+    for (const group of groups) await cluster.admin.setGroupOffsets(group, offsets);
+  };
+  const expectOffsets = async (offsets: readonly number[]): Promise<void> => {
+    for (const group of groups)
+      expect(
+        (await cluster.admin.groupOffsets(group)).map(({ offset }) => offset),
+        group,
+      ).toEqual(offsets);
+  };
+  await produce(10);
+  const createShareGroup = async (id: number): Promise<void> => {
+    await using client = await connectClient(`${hostOf(id)}:9092`);
+    const { host, port } = await client.call(apis.findCoordinator, 2, { key: 'workers' });
+    expect(port).toBeGreaterThan(0);
+    await using coordinator = await connectClient(`${host}:${port}`);
+    const topics = [{ topicName: 'orders', partitions: [{ partitionIndex: 0, startOffset: 0 }] }];
+    const response = await coordinator.call(apis.alterShareGroupOffsets, 0, { groupId: 'workers', topics });
+    expect(response.errorCode).toBe(0);
+  };
+  await vi.waitFor(() => createShareGroup(2), waitOptions);
+  await commit(10);
+  await untilHealthy(1, '/health/cluster');
+  await Promise.all([first, ...others].map((machine) => machine.lose()));
+
+  expect(await recover(data(1), '--accept-loss')).toMatchObject({ code: 0 });
+  const recovered = await start(1);
+  await produce(20);
+  expect(new Set(owners)).toEqual(new Set([1, 1001, 2, 3]));
+  await expectOffsets(owners.map((id) => (id % 1000 === 1 ? 10 : 0)));
+  await commit(15);
+  await recovered.lose();
+  await start(1);
+  await expectOffsets(owners.map(() => 15));
 });

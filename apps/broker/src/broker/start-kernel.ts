@@ -204,6 +204,7 @@ function startCoordination(
       peers,
       producerIds,
       mayLackEpochs,
+      recoveryId: dataDirectory.identity.recoveries.at(-1),
       contact,
       onCommitLatency,
     },

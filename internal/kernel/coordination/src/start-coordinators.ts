@@ -31,6 +31,8 @@ export interface CoordinatorsDependencies extends BrokerPorts {
   readonly producerIds: ProducerIdAllocator;
   /** Whether a producer id is from before a recovery, which may have lost its latest epochs. */
   readonly mayLackEpochs: (producerId: number) => boolean;
+  /** The id of the latest recovery from a lost majority. */
+  readonly recoveryId: string | undefined;
   /** Called with the time from each request to commit until `read_committed` consumers can read the records. */
   readonly onCommitLatency: (latencyMs: number) => void;
 }
@@ -60,11 +62,19 @@ export async function startCoordinators(
   closers: Closers,
 ): Promise<Coordinators> {
   const { nodeId } = config;
-  const { producerIds } = dependencies;
+  const { producerIds, recoveryId } = dependencies;
+  const beforeLoad =
+    recoveryId === undefined
+      ? undefined
+      : await (await import('./state-topics/rewind-groups.ts')).openGroupRewind(
+          config.dataDir,
+          recoveryId,
+          dependencies,
+        );
   const topics = createTopics({ config, ...dependencies });
   const groupSettings = createGroupSettings(config, dependencies.store);
-  const share = startShareState(config, { ...dependencies, topics }, closers);
-  const coordinator = startCoordinator(config, { ...dependencies, ...share, groupSettings }, closers);
+  const share = startShareState(config, { ...dependencies, topics, beforeLoad }, closers);
+  const coordinator = startCoordinator(config, { ...dependencies, ...share, groupSettings, beforeLoad }, closers);
   // Any broker can delete a topic, and every broker has groups that read it.
   const stopForgetting = dependencies.store.subscribe(({ topicsDeleted }) => {
     const names = topicsDeleted.map(({ name }) => name);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { OffsetsLogBatch, StoredOffsetsRecord } from '../api/offsets-log.ts';
 import { offsetRecord } from '../records/offset-records.ts';
 import { decodeRecord } from '../records/stored-record.ts';
-import { committedBeyond } from './committed-beyond.ts';
+import { committedBeyond, correctOffsets } from './committed-beyond.ts';
 
 const key = { groupId: 'billing', topic: 'orders', partitionIndex: 0 };
 const endOffset = 50;
@@ -40,4 +40,21 @@ it.each<[string, readonly Step[], readonly number[]]>([
   const records = await committedBeyond(logOf(steps), () => endOffset);
   const decoded = records.map((record) => decodeRecord({ ...record, offset: 0 } as StoredOffsetsRecord));
   expect(decoded).toMatchObject(expected.map((offset) => ({ key, entry: { offset } })));
+});
+
+it.each<[string, readonly Step[], readonly Step[]]>([
+  ['a commit at the end', [{ offset: 50 }], []],
+  ['a pending commit', [{ offset: 10 }, pending(90)], [pending(50)]],
+  ['a commit and a pending one', [{ offset: 80 }, pending(90)], [{ offset: 50 }, pending(50)]],
+  ['a commit before a lower pending one', [{ offset: 80 }, pending(10)], [{ offset: 50 }, pending(10)]],
+  ['two open transactions', [pending(5, 2), pending(90), pending(10, 2)], [pending(50), pending(10, 2)]],
+  ['an overridden pending commit', [pending(90), { offset: 10 }], []],
+])('corrects %s for both outcomes of a transaction, and only once', async (_, steps, expected) => {
+  const correct = async (...later: readonly Step[]) => {
+    const corrections = await correctOffsets(logOf([...steps, ...later]), () => endOffset, steps.length);
+    return corrections.map(({ to, producerId }) => ({ offset: to, producerId }));
+  };
+  expect(await correct()).toEqual(expected);
+  expect(await correct(...expected)).toEqual([]);
+  expect(await correct(...expected, marker(), { offset: 70 })).toEqual([]);
 });

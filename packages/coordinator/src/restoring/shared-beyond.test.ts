@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { StoredOffsetsRecord } from '../api/offsets-log.ts';
 import { decodeShareState, snapshotRecord, updateRecord } from '../share-state/records/share-state-records.ts';
-import { sharedBeyond } from './shared-beyond.ts';
+import { correctShareStates, sharedBeyond } from './shared-beyond.ts';
 
 const topicId = '00000000-0000-4000-8000-000000000001';
 const times = { snapshotEpoch: 3, createdMs: 1000 };
@@ -37,5 +37,10 @@ it('ends the state of a share group where its partition ends', async () => {
       createdMs: 1000,
       state: { ...state, startOffset: 2 },
     },
+  ]);
+  // The update of partition 1 is newer than these ends.
+  expect(await correctShareStates(log(), () => 2, 3)).toMatchObject([
+    { group: 'workers', partition: 0, from: 4, to: 2 },
+    { group: 'workers', partition: 2, from: 4, to: 2 },
   ]);
 });

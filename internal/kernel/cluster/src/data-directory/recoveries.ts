@@ -22,6 +22,21 @@ export function raftDirectoryOf(path: string, recoveries: Recoveries): string {
   return latest === undefined ? `${path}/raft` : `${path}/raft-${latest}`;
 }
 
+/** A topic as a recovery has left it. The arrays are indexed by partition. */
+export interface RecoveredTopic {
+  readonly name: string;
+  readonly topicId: string;
+  /** Null if the files could not be read. */
+  readonly endOffsets: readonly (number | null)[];
+  /** Records from before the recovery have lower leader epochs, and later ones do not. */
+  readonly leaderEpochs: readonly number[];
+}
+
+/** The JSON file with all {@link RecoveredTopic}s. Only the survivors of the recovery have it. */
+export function recoveredTopicsFileOf(path: string, recoveryId: string): string {
+  return `${path}/recovered-${recoveryId}.json`;
+}
+
 /** Whether a value is the id of a recovery. It becomes part of a path. */
 export function isRecoveryId(value: unknown): value is string {
   return typeof value === 'string' && /^[0-9a-f]{16}$/.test(value);

@@ -19,10 +19,10 @@ import {
   replaceFile,
 } from '@streambus/runtime';
 import { type DirectoryIdentity, readIdentity, writeIdentity } from '../data-directory/data-directory.ts';
-import { quorumIdOf, raftDirectoryOf } from '../data-directory/recoveries.ts';
+import { quorumIdOf, raftDirectoryOf, recoveredTopicsFileOf } from '../data-directory/recoveries.ts';
 import { UnsyncedRecords } from '../data-directory/unsynced-records.ts';
 import { readMetadata, type StoredMetadata } from './read-metadata.ts';
-import { type FilesProblem, recoveredMetadata, type Survivor } from './recovered-metadata.ts';
+import { type FilesProblem, recoveredMetadata, recoveredTopics, type Survivor } from './recovered-metadata.ts';
 import { createRecoveryReport, type RecoveryReport } from './recovery-report.ts';
 
 export { countStoredAcls } from './read-metadata.ts';
@@ -46,7 +46,7 @@ export interface RecoveryDependencies {
   inspectReplicas(
     directory: { readonly path: string; readonly knowsReplicas: boolean; readonly mayLackTail: boolean },
     ports: Ports,
-  ): Promise<(replica: Replica) => Promise<FilesProblem | undefined>>;
+  ): Promise<(replica: Replica) => Promise<ReplicaFiles>>;
 }
 
 type Ports = Pick<RecoveryDependencies, 'clock' | 'disk' | 'random'>;
@@ -55,6 +55,11 @@ interface Replica {
   readonly name: string;
   readonly topicId: string;
   readonly partition: number;
+}
+
+interface ReplicaFiles {
+  readonly problem: FilesProblem | undefined;
+  readonly endOffset: number | null;
 }
 
 export interface RecoveryResult {
@@ -159,11 +164,13 @@ async function inspect(
     }
   }
   const filesProblems = new Map<string, FilesProblem>();
+  const endOffsets = new Map<string, number | null>();
   await mapLimited(ports.clock, [...own], maxConcurrentInspections, async ([key, replica]) => {
-    const problem = await check(replica);
+    const { problem, endOffset } = await check(replica);
+    endOffsets.set(key, endOffset);
     if (problem !== undefined) filesProblems.set(key, problem);
   });
-  return { ...broker, filesProblems };
+  return { ...broker, filesProblems, endOffsets };
 }
 
 /** An initial voter may be lost before it has registered. */
@@ -193,14 +200,19 @@ async function foundQuorum(
 ): Promise<void> {
   const [first, ...further] = survivors;
   const { clusterId, nodeId } = first.identity;
-  const recoveries = [...first.identity.recoveries, Buffer.from(random.bytes(8)).toString('hex')];
+  const recoveryId = Buffer.from(random.bytes(8)).toString('hex');
+  const recoveries = [...first.identity.recoveries, recoveryId];
   const directory = raftDirectoryOf(first.path, recoveries);
-  const state = encodeMetadataStatePieces(recoveredMetadata(metadata, survivors));
+  const recovered = recoveredMetadata(metadata, survivors);
+  const state = encodeMetadataStatePieces(recovered);
   await foundCluster(
     { clusterId: quorumIdOf({ clusterId, recoveries }), nodeId, directory, state },
     { disk, clock, random },
   );
   await replaceFile(disk, `${directory}/${reportFile}`, new TextEncoder().encode(`${JSON.stringify(report)}\n`));
+  // Coordinators move their groups back to these ends. By the time that they load, producers may have written more.
+  const topics = new TextEncoder().encode(`${JSON.stringify(recoveredTopics(recovered, survivors))}\n`);
+  for (const { path } of survivors) await replaceFile(disk, recoveredTopicsFileOf(path, recoveryId), topics);
   const peers = first.identity.peers.filter(({ id }) => survivors.some(({ brokerId }) => brokerId === id));
   // These join the new quorum. Their incarnations prove that they still have their records.
   for (const { path, identity } of further) {

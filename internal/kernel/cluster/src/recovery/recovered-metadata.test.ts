@@ -7,7 +7,7 @@ import {
   supportedFeatures,
 } from '@streambus/metadata';
 import { expect, it } from 'vitest';
-import { assessPartition, recoveredMetadata, type Survivors } from './recovered-metadata.ts';
+import { assessPartition, recoveredMetadata, recoveredTopics, type Survivors } from './recovered-metadata.ts';
 
 const topicId = '12345678-1234-4234-8234-123456789012';
 const incarnationOf = (brokerId: number) => ({ brokerId, incarnation: `process-${brokerId}` });
@@ -81,4 +81,20 @@ it.each([
   machine.apply({ kind: 'unfenceBroker', ...incarnationOf(1) });
   expect([...machine.state.brokers.keys()]).toEqual([1]);
   expect(machine.state.topics.get('orders')?.partitions.map(({ leader }) => leader)).toEqual(leaders);
+});
+
+it('a partition ends where the replica that continues it ends, or at 0 without one', () => {
+  const state = stateAfter();
+  const endingAt = (id: number, ...ends: readonly (number | null)[]) => ({
+    ...incarnationOf(id),
+    mayLackTail: false,
+    endOffsets: new Map(ends.map((end, index) => [`${topicId}/${index}`, end])),
+  });
+  const topicsOf = (...who: Survivors) =>
+    recoveredTopics(recoveredMetadata({ committed: state, latest: state }, who), who);
+  expect(topicsOf(endingAt(1, 7))).toEqual([
+    { name: 'orders', topicId, endOffsets: [7, 0], leaderEpochs: [1_000_000, 1_000_000] },
+  ]);
+  expect(topicsOf(endingAt(1, 7), endingAt(2, 9, 4))).toMatchObject([{ endOffsets: [7, 4] }]);
+  expect(topicsOf(endingAt(1, null))).toMatchObject([{ endOffsets: [null, 0] }]);
 });

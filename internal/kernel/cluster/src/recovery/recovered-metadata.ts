@@ -13,6 +13,7 @@ import {
   type Topic,
 } from '@streambus/metadata';
 import { assert, partitionKey } from '@streambus/runtime';
+import type { RecoveredTopic } from '../data-directory/recoveries.ts';
 
 /**
  * The lost majority may have continued without the survivors, and clients, mirrors and the backup remember its leader
@@ -40,6 +41,8 @@ export interface Survivor {
   readonly mayLackTail: boolean;
   /** The replicas whose files may lack records that they had, by `partitionKey`. */
   readonly filesProblems?: ReadonlyMap<string, FilesProblem>;
+  /** The end of each of its replicas, by `partitionKey`; null if it is unknown. */
+  readonly endOffsets?: ReadonlyMap<string, number | null>;
 }
 
 /**
@@ -135,6 +138,20 @@ export function recoveredMetadata(metadata: SurvivingMetadata, survivors: Surviv
   });
   checkState(state);
   return state;
+}
+
+/** Where each partition of the recovered metadata ends. One without a surviving replica restarts at offset 0. */
+export function recoveredTopics({ topics }: MetadataState, survivors: Survivors): readonly RecoveredTopic[] {
+  return Array.from(topics.values(), ({ name, topicId, partitions }) => ({
+    name,
+    topicId,
+    endOffsets: partitions.map(({ replicas }, index) => {
+      const holder = survivors.find(({ brokerId }) => replicas.includes(brokerId));
+      const endOffset = holder?.endOffsets?.get(partitionKey(topicId, index));
+      return endOffset === undefined ? 0 : endOffset;
+    }),
+    leaderEpochs: partitions.map((partition) => partition.leaderEpoch),
+  }));
 }
 
 /** With an incarnation that its directory lacks, the broker would register as one that has lost all records. */

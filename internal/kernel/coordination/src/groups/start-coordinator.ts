@@ -19,6 +19,7 @@ export interface GroupsDependencies extends BrokerPorts {
   readonly store: MetadataStore;
   readonly partitions: PartitionManager;
   readonly contact: OffsetsLogDependencies['contact'];
+  readonly beforeLoad?: OffsetsLogDependencies['beforeLoad'];
   /** The settings in force for a group. */
   readonly groupSettings: (groupId: string) => GroupSettings;
   readonly shareState: ShareStateStore;
@@ -31,7 +32,7 @@ export interface GroupsDependencies extends BrokerPorts {
  */
 export function startCoordinator(
   config: BrokerConfig,
-  { clock, random, logger, store, partitions, contact, groupSettings, shareState }: GroupsDependencies,
+  { clock, random, logger, store, partitions, contact, beforeLoad, groupSettings, shareState }: GroupsDependencies,
   closers: Closers,
 ): GroupCoordinator {
   const ending = new AbortController();
@@ -57,7 +58,15 @@ export function startCoordinator(
       settingsOf: groupSettings,
       shareState,
       offsetsLog: createOffsetsLog(
-        { topic: offsetsTopicName, store, partitions, contact, clock, formerLeaseMs: formerLeases.remainingMs },
+        {
+          topic: offsetsTopicName,
+          store,
+          partitions,
+          contact,
+          beforeLoad,
+          clock,
+          formerLeaseMs: formerLeases.remainingMs,
+        },
         ending.signal,
       ),
     },

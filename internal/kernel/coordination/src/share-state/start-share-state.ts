@@ -28,6 +28,7 @@ export interface ShareStateDependencies extends BrokerPorts {
   readonly store: MetadataStore;
   readonly partitions: PartitionManager;
   readonly contact: OffsetsLogDependencies['contact'];
+  readonly beforeLoad?: OffsetsLogDependencies['beforeLoad'];
   readonly peers: Pick<PeerRpc, 'call'>;
   readonly topics: Pick<Topics, 'createOnFirstUse'>;
 }

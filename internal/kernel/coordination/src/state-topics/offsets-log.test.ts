@@ -2,10 +2,11 @@ import { createGroupCoordinator, type GroupCoordinator } from '@streambus/coordi
 import { createCompression, encodeRecordBatch, offsetsTopicName } from '@streambus/kafka';
 import { emptyState } from '@streambus/metadata';
 import { openPartition, type Partition, type PartitionSettings } from '@streambus/replication';
-import { silentLogger } from '@streambus/runtime';
+import { replaceFile, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, createSeededRandom, type ManualClock } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { createOffsetsLog } from './offsets-log.ts';
+import { type BeforeLoad, openGroupRewind } from './rewind-groups.ts';
 
 const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
 const seeds = Array.from({ length: Number(process.env['OFFSETS_LOG_SEEDS'] ?? 1) }, (_, index) => firstSeed + index);
@@ -55,11 +56,16 @@ async function openOffsetsPartition(clock: ManualClock, changed = settings): Pro
 }
 
 /** A coordinator that has read the partition. */
-async function load(clock: ManualClock, partition: Partition, contact = { isLost: false }): Promise<GroupCoordinator> {
+async function load(
+  clock: ManualClock,
+  partition: Partition,
+  contact = { isLost: false },
+  beforeLoad?: BeforeLoad,
+): Promise<GroupCoordinator> {
   const partitions = { lookup: () => ({ kind: 'leading', partition }) as const };
   const store = { state: emptyState() };
   const offsetsLog = createOffsetsLog(
-    { topic: offsetsTopicName, store, partitions, contact, clock },
+    { topic: offsetsTopicName, store, partitions, contact, beforeLoad, clock },
     new AbortController().signal,
   );
   const dependencies = { clock, random: createSeededRandom(1), offsetsLog };
@@ -114,6 +120,56 @@ it('stores transactions, which another coordinator reads', async () => {
   expect(partition.lastStableOffset).toBe(partition.highWatermark);
   await clock.until(partition.close());
 });
+
+it.each([
+  [true, [50, 50, 20]],
+  [false, [50, 10, 20]],
+])(
+  'a recovery lowers only its own offsets, also those of a transaction that commits: %s',
+  async (committed, expected) => {
+    const clock = createManualClock();
+    const partition = await openOffsetsPartition(clock);
+    let coordinator = await load(clock, partition);
+    const commitOf = (...offsets: readonly number[]) => {
+      const partitions = offsets.map((offset, partitionIndex) => ({
+        partitionIndex,
+        offset,
+        leaderEpoch: -1,
+        metadata: null,
+      }));
+      const member = { groupId: 'readers', generationId: -1, memberId: '', groupInstanceId: null };
+      return { ...member, apiVersion: 5, retentionTimeMs: -1, topics: [{ name: 'orders', partitions }] };
+    };
+    await clock.until(coordinator.commitOffsets(commitOf(80, 10, 20)));
+    const guard = partition.verifyTransaction(7, 0);
+    const transaction = { producerId: 7, producerEpoch: 0, ...(guard && { guard }) };
+    await clock.until(coordinator.commitTransactionOffsets({ ...commitOf(90, 90), transaction }));
+
+    const ports = { disk: createMemoryDisk({ directories: ['/data'] }), logger: silentLogger };
+    const topics = [
+      { name: offsetsTopicName, topicId: 'a', endOffsets: [5], leaderEpochs: [100] },
+      { name: 'orders', topicId: 'b', endOffsets: [50, 50, null], leaderEpochs: [100, 100, 100] },
+    ];
+    await replaceFile(ports.disk, '/data/recovered-1.json', Buffer.from(JSON.stringify(topics)));
+    const restart = async (epoch: number) => {
+      partition.becomeLeader({
+        leaderEpoch: epoch,
+        partitionEpoch: epoch,
+        replicas: [1],
+        isr: [1],
+        minInsyncReplicas: 1,
+      });
+      return load(clock, partition, undefined, await openGroupRewind('/data', '1', ports));
+    };
+    coordinator = await restart(100);
+    await clock.until(coordinator.endTransaction(0, { ...marker, committed }));
+    // A broker that joins later has only the log.
+    expect([coordinator, await load(clock, partition)].map(fetchOffsets)).toEqual([expected, expected]);
+    await clock.until(coordinator.commitOffsets(commitOf(60, 70)));
+    expect(fetchOffsets(await restart(101))).toEqual([60, 70, 20]);
+    await clock.until(partition.close());
+  },
+);
 
 it('a coordinator closes while it waits for followers that are gone', async () => {
   const clock = createManualClock();

@@ -26,6 +26,7 @@ import {
   type TransactionGuard,
 } from '@streambus/replication';
 import { assert, type Clock, untilAborted } from '@streambus/runtime';
+import type { BeforeLoad } from './rewind-groups.ts';
 
 /** Bytes read at once while groups are loaded. */
 const loadBytes = 1024 * 1024;
@@ -41,6 +42,7 @@ export interface OffsetsLogDependencies {
   /** Whether other brokers may have become leaders of the partitions without this broker knowing. */
   readonly contact: { readonly isLost: boolean };
   readonly formerLeaseMs?: OffsetsLog['formerLeaseMs'];
+  readonly beforeLoad?: BeforeLoad | undefined;
   readonly clock: Clock;
 }
 
@@ -50,7 +52,7 @@ export interface OffsetsLogDependencies {
  * @param ending - aborts waiting calls; their records may be stored nevertheless
  */
 export function createOffsetsLog(
-  { topic, store, partitions, contact, formerLeaseMs = () => 0, clock }: OffsetsLogDependencies,
+  { topic, store, partitions, contact, formerLeaseMs = () => 0, beforeLoad, clock }: OffsetsLogDependencies,
   ending: AbortSignal,
 ): OffsetsLog {
   const leading = (index: number): Partition => {
@@ -62,7 +64,7 @@ export function createOffsetsLog(
     if (result.kind === 'refused') throw refusal(partition, result);
     await untilAborted(partition.whenAcknowledged(result.endOffset, { timeoutMs: commitTimeoutMs }), ending);
   };
-  return {
+  const log: OffsetsLog = {
     get partitionCount() {
       return store.state.topics.get(topic)?.partitions.length;
     },
@@ -84,9 +86,11 @@ export function createOffsetsLog(
     async *load(index) {
       const partition = leading(index);
       await untilAborted(whenKnown(partition), ending);
+      if (beforeLoad !== undefined) await beforeLoad(partition, loadBatches(partition), log);
       yield* loadBatches(partition);
     },
   };
+  return log;
 }
 
 function refusal({ topic, partition }: Partition, { code, message }: RefusedBatch): Error {

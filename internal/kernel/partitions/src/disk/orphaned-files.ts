@@ -26,7 +26,7 @@ interface ReconcileDependencies extends Dependencies {
  * keep the data of further brokers.
  */
 const ownNames =
-  /^(lock.*|broker\.json|unsynced|high-watermarks|reserve|room|raft|raft-[0-9a-f]{16}|journal|topics|orphans|remote-cache|broker-\d+|process-\d+)(\.tmp)?$/;
+  /^(lock.*|broker\.json|unsynced|high-watermarks|reserve|room|raft|raft-[0-9a-f]{16}|recovered-[0-9a-f]{16}\.json|journal|topics|orphans|remote-cache|broker-\d+|process-\d+)(\.tmp)?$/;
 
 /** Whether an entry is a directory, or a link in place of a known directory, which operators may create. */
 const isDirectory = ({ kind }: DiskEntry, isKnown: boolean): boolean =>

@@ -30,11 +30,11 @@ async function setUp(end: 'shutdown' | 'power failure') {
   await (await HighWatermarks.open('/data/high-watermarks', false, ports, known)).close();
   if (end === 'shutdown') await clock.until(log.close().then(() => journal.close()));
   else disk.crash('unsynced');
-  const inspect = async () => {
+  const read = async () => {
     const check = await clock.until(inspectReplicas({ path: '/data', knowsReplicas: true, mayLackTail: false }, ports));
     return clock.until(Promise.all([0, 1].map((partition) => check({ name: 'orders', topicId, partition }))));
   };
-  return { disk, inspect };
+  return { disk, read, inspect: async () => (await read()).map(({ problem }) => problem) };
 }
 
 const cut = async (disk: Disk) => replaceFile(disk, segment, (await readWholeFile(disk, segment)).subarray(0, 500));
@@ -54,6 +54,16 @@ describe('the files of a stopped broker', () => {
     const { disk, inspect } = await setUp('shutdown');
     await damage(disk);
     expect(await inspect()).toEqual(problems);
+  });
+
+  it.each([
+    ['only the journal has them', 'power failure', async () => {}, records],
+    ['the segment is removed', 'shutdown', (disk: Disk) => disk.remove(segment), 0],
+    ['the segment is cut in its third batch', 'shutdown', cut, 2],
+  ] as const)('end after the last usable record when %s', async (_, end, damage, endOffset) => {
+    const { disk, read } = await setUp(end);
+    await damage(disk);
+    expect(await read()).toMatchObject([{ endOffset }, { endOffset: 0 }]);
   });
 
   it('include the records that only the journal has, and stay as they are', async () => {

@@ -7,8 +7,9 @@
 import { LogError, openJournal, openLog, wasWrittenUnsynced } from '@streambus/log';
 import { recordBatchFormat } from '@streambus/replication';
 import { type Clock, type Disk, DiskError, type Random, silentLogger } from '@streambus/runtime';
-import { damagedDirectoryOf } from '../disk/damaged-files.ts';
+import { damagedDirectoryOf, damageIn } from '../disk/damaged-files.ts';
 import { HighWatermarks, readHighWatermarksFile } from '../disk/high-watermarks.ts';
+import { endBeforeDamage } from './end-before-damage.ts';
 import { scratchDisk } from './scratch-disk.ts';
 
 export interface InspectedDirectory {
@@ -28,13 +29,19 @@ export interface InspectedReplica {
 /** Undefined if the files have all records that the replica is known to have had. */
 export type FilesProblem = 'files-missing' | 'damaged' | 'unverified' | undefined;
 
+export interface ReplicaFiles {
+  readonly problem: FilesProblem;
+  /** The offset at which the replica would continue; null if it is unknown. */
+  readonly endOffset: number | null;
+}
+
 type Ports = { readonly disk: Disk; readonly clock: Clock; readonly random: Random };
 
 /** Returns a function that compares the files of a replica with its checkpoint and its saved high watermark. */
 export async function inspectReplicas(
   { path, knowsReplicas, mayLackTail }: InspectedDirectory,
   { clock, random, ...ports }: Ports,
-): Promise<(replica: InspectedReplica) => Promise<FilesProblem>> {
+): Promise<(replica: InspectedReplica) => Promise<ReplicaFiles>> {
   const disk = scratchDisk(ports.disk);
   const isReplayed = await replayJournal(path, { disk, clock, random }).catch(ifUnreadable(false));
   const file = `${path}/high-watermarks`;
@@ -44,18 +51,25 @@ export async function inspectReplicas(
   const saved = await HighWatermarks.open(file, isSaved, dependencies);
   await saved.close();
 
-  const inspect = async ({ name, topicId, partition }: InspectedReplica): Promise<FilesProblem> => {
-    const directory = `${path}/topics/${name}/${topicId}/${partition}`;
+  const assess = async (directory: string, endOffset: number, highWatermark?: number): Promise<FilesProblem> => {
     if ((await disk.stat(damagedDirectoryOf(directory))) !== undefined) return 'damaged';
-    const { highWatermark } = saved.of(topicId, partition);
-    const endOffset = await readEndOffset(directory, { disk, clock });
     const isShort = highWatermark !== undefined && (endOffset === 0 || endOffset < highWatermark);
     if (!isShort) return isSaved && isReplayed ? undefined : 'unverified';
     // The flush policy allows this loss, and the caller reports it.
     if (mayLackTail && (await wasWrittenUnsynced(disk, directory))) return undefined;
     return endOffset === 0 ? 'files-missing' : 'damaged';
   };
-  return (replica) => inspect(replica).catch(ifUnreadable('damaged' as const));
+  const inspect = async ({ name, topicId, partition }: InspectedReplica): Promise<ReplicaFiles> => {
+    const directory = `${path}/topics/${name}/${topicId}/${partition}`;
+    try {
+      const endOffset = await readEndOffset(directory, { disk, clock });
+      return { problem: await assess(directory, endOffset, saved.of(topicId, partition).highWatermark), endOffset };
+    } catch (thrown) {
+      if (!(thrown instanceof LogError && thrown.code === 'LOG_DAMAGED')) throw thrown;
+      return { problem: 'damaged', endOffset: await endBeforeDamage(disk, damageIn(thrown)) };
+    }
+  };
+  return (replica) => inspect(replica).catch(ifUnreadable({ problem: 'damaged', endOffset: null } as const));
 }
 
 /** After a crash, only the journal may have the latest records. @returns whether all of it could be read */

@@ -82,7 +82,7 @@ function describeDamage({ topics }: RecoveryReport): string {
   );
   if (!isDamaged) return '';
   return [
-    'This data directory has lost files. Prefer another survivor, or put the files back, and keep the other disks.',
+    'This data directory has lost files. Prefer another survivor, or put the files back before recovering, and keep the other disks.',
     'Otherwise those partitions stay offline until "streambus cluster elect-leader --unclean" accepts the loss.',
   ].join('\n');
 }
@@ -111,7 +111,7 @@ function describeNextSteps({ topics }: RecoveryReport, isRepeated: boolean): str
           .map(({ name, replicas }) => `--topic ${name} --replicas ${replicas}`);
   return [
     `${isRepeated ? 'The cluster was recovered before, with the result above' : 'The cluster is recovered'}. Every partition has ONE replica. Next:`,
-    '  start this broker with its usual configuration',
+    '  start this broker with its usual configuration; it moves groups back that are beyond the end of a partition',
     '  start new brokers with empty data directories and --join',
     ...commands.map((options) => `  streambus cluster reassign ${options} --wait`),
     manualPage('guides/lost-majority'),
