@@ -283,6 +283,15 @@ groups:
           summary: "{{ $value }} partitions have a replica that is not in sync."
           action: See which broker is down or slow, with StreamBusBrokerDown, StreamBusBrokerDemoted and StreamBusReplicaLag.
 
+      - alert: StreamBusSingleReplica
+        expr: max by (broker_cluster) (streambus_cluster_single_replica_partitions) > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} partitions have one replica, and would be lost with its disk."
+          action: '"streambus cluster status" names the topics, and "streambus cluster reassign --replicas 3" adds replicas. A recovery or a restore leaves one.'
+
       - alert: StreamBusReplicaLag
         expr: max by (broker_cluster, follower) (streambus_replica_lag_seconds) > 60
         for: 5m
@@ -318,6 +327,16 @@ groups:
           summary: The consumer group {{ $labels.group }} is {{ $value }} records behind on {{ $labels.topic }}.
           action: Add consumers, or choose a limit that suits the topic.
 
+      # A leader that was just replaced can report an old end for one scrape.
+      - alert: StreamBusOffsetBeyondEnd
+        expr: count by (broker_cluster, group, topic) (streambus_group_offset_beyond_end) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The group {{ $labels.group }} has committed beyond the end of {{ $value }} partitions of {{ $labels.topic }}, and would skip new records.
+          action: Stop its consumers, and run "streambus groups reset". The alert also ends when producers pass the offset, but those records stay unread.
+
       - alert: StreamBusJobsFailed
         expr: sum by (broker_cluster, queue) (streambus_jobs{state="failed"}) > 0
         for: 10m
@@ -326,6 +345,22 @@ groups:
         annotations:
           summary: The job queue {{ $labels.queue }} has {{ $value }} failed jobs.
           action: Read their errors and fix the cause. Then retry or delete them.
+
+      # Many clients stop at their first denial. Its counter then begins at 1, which increase() does not count.
+      - alert: StreamBusRequestsDenied
+        expr: |
+          count by (broker_cluster, error) (
+            increase(streambus_requests_total{error=~"(TOPIC|GROUP|TRANSACTIONAL_ID)_AUTHORIZATION_FAILED", api!~"Describe.*|.*Describe|List.*"}[10m]) > 0
+            or (
+              streambus_requests_total{error=~"(TOPIC|GROUP|TRANSACTIONAL_ID)_AUTHORIZATION_FAILED", api!~"Describe.*|.*Describe|List.*"}
+              unless streambus_requests_total offset 10m
+            )
+          )
+        labels:
+          severity: warning
+        annotations:
+          summary: "Clients got {{ $labels.error }} in the last ten minutes."
+          action: The "access refused" lines of the log name the user and the resource. Grant the permission, or restore saved ACLs with "streambus acls import".
 
       - alert: StreamBusSchedulesDenied
         expr: sum by (broker_cluster) (streambus_schedules_denied) > 0

@@ -29,7 +29,10 @@ export const sampleSources: MetricsSources = {
     { group: 'audit', state: 'Empty', members: 0 },
   ],
   groupStatistics: () => ({ rebalances: { classic: 4, consumer: 2, share: 0, streams: 0 }, expiredMembers: 1 }),
-  lags: async () => ({ known: [{ group: 'billing', topic: 'orders', partition: 0, lagRecords: 7 }], unknownCount: 2 }),
+  lags: async () => ({
+    known: [{ group: 'billing', topic: 'orders', partition: 0, lagRecords: 7, isBeyondEnd: true }],
+    unknownCount: 2,
+  }),
   shareStates: () => ({
     loadedPartitions: 5,
     loadingPartitions: 0,
@@ -95,6 +98,7 @@ export const sampleSources: MetricsSources = {
     underMinIsr: 4,
     offline: 3,
     notPreferred: 2,
+    singleReplica: 1,
     reassigning: 1,
     brokers: new Map([['active', 2]]),
   }),

@@ -101,13 +101,20 @@ async function lagSamples(services: BrokerServices): Promise<GroupLags> {
     positions.push(position);
     read.set(`${name}-${partition}`, { name, partition });
   }
+  // An end that was read before the positions could be below them in a healthy group.
   const highWatermarks = await replicaPositions.highWatermarks(read.values());
   const known: LagSample[] = [];
   for (const { group, topic, partition, offset } of positions) {
     if (turns.isOver()) await turns.next();
     const highWatermark = highWatermarks.get(`${topic}-${partition}`);
     if (highWatermark === undefined) continue;
-    known.push({ group, topic, partition, lagRecords: Math.max(0, highWatermark - offset) });
+    known.push({
+      group,
+      topic,
+      partition,
+      lagRecords: Math.max(0, highWatermark - offset),
+      isBeyondEnd: offset > highWatermark,
+    });
   }
   return { known, unknownCount: positions.length - known.length };
 }

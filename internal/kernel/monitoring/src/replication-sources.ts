@@ -1,5 +1,5 @@
 import { listenerDifference } from '@streambus/cluster';
-import type { MetadataStore } from '@streambus/metadata';
+import { type MetadataStore, machineCount } from '@streambus/metadata';
 import type { PartitionManager, ReplicaFetchers, ReplicaWatch } from '@streambus/partitions';
 import type { FollowerServer, Partition } from '@streambus/replication';
 import type { Clock } from '@streambus/runtime';
@@ -35,6 +35,7 @@ export function createReplicationSources(
   return {
     cluster: () => ({
       ...watch.health,
+      singleReplica: machineCount(store.state.brokers.values()) > 1 ? watch.health.singleReplica : 0,
       isController: isController(),
       brokers: brokersByStatus(store),
       listenersDiffer: listenerDifference(store.state) !== undefined,

@@ -95,3 +95,22 @@ describe('groups in the console', () => {
     });
   });
 });
+
+it.each([
+  [4, false],
+  [5, true],
+])('the offset %i after four records is flagged wherever lag is shown: %s', async (offset, isFlagged) => {
+  const { group, topic } = await readSome(offset);
+  const read = async (path: string) =>
+    (await fetch(`http://127.0.0.1:${test.broker.adminAddress?.port}${path}`)).text();
+  const described = await callApi(test.broker, groups.describe, { names: { group } });
+  const shown = [
+    described,
+    ...described.topics,
+    ...(await callApi(test.broker, groups.list, { query: { search: group } })).groups,
+    ...(await callApi(test.broker, groups.partitions, { names: { group } })).partitions,
+    ...(await callApi(test.broker, topics.figures, { names: { topic } })).consumers,
+  ];
+  expect(shown.map(({ lag, isBeyondEnd = false }) => [lag, isBeyondEnd])).toEqual(Array(5).fill([0, isFlagged]));
+  expect((await read('/metrics')).includes(`streambus_group_offset_beyond_end{group="${group}"`)).toBe(isFlagged);
+});

@@ -9,7 +9,7 @@ import { commitOffsets, fetchGroupOffsets } from './operations/group-offsets.ts'
 import { type GroupRef, listGroups } from './operations/groups.ts';
 import { readMetadata } from './operations/metadata.ts';
 import { partitionName } from './operations/partitions.ts';
-import { type PartitionProgress, readProgress, totalLag } from './operations/progress.ts';
+import { anyBeyondEnd, type PartitionProgress, readProgress, totalLag } from './operations/progress.ts';
 import { type OffsetTarget, type PlannedOffset, planReset } from './operations/reset.ts';
 import { kafkaErrorOf, throwIfAny, valueAt } from './operations/results.ts';
 import type { AdminTransport } from './operations/transport.ts';
@@ -42,6 +42,8 @@ export interface GroupMemberSummary {
 export interface GroupLag {
   /** The sum over the partitions; null if none has a committed offset. */
   readonly total: number | null;
+  /** Present if a committed offset is beyond the end of its partition, which `total` counts as no lag. */
+  readonly isBeyondEnd?: true;
   /** The partitions of the group's topics that have records, a committed offset or a member. */
   readonly partitions: readonly PartitionProgress[];
 }
@@ -103,7 +105,7 @@ export function setGroupOffsets(link: ClusterLink, id: string, offsets: readonly
 export function groupLag(link: ClusterLink, id: string): Promise<GroupLag> {
   return withRetries(link, `read the lag of the group ${id}`, async (transport) => {
     const partitions = await completeProgress(transport, await describeGroup(transport, id));
-    return { total: totalLag(partitions), partitions };
+    return { total: totalLag(partitions), ...anyBeyondEnd(partitions), partitions };
   });
 }
 

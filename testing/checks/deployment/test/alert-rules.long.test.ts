@@ -97,6 +97,46 @@ describe.skipIf(!hasProgram('promtool'))('with promtool, which is not on every m
       ],
     }),
   );
+
+  it.each([
+    ['streambus_cluster_single_replica_partitions', '3x70', ['StreamBusSingleReplica']],
+    ['streambus_cluster_single_replica_partitions', '0x40 3x30', []],
+    ['streambus_group_offset_beyond_end', '_x60 1x10', ['StreamBusOffsetBeyondEnd']],
+    ['streambus_group_offset_beyond_end', '_x65 1 stale', []],
+  ])('%s with the values %s raises %j', (metric, values, alerts) =>
+    expectToPass({
+      interval: '1m',
+      input_series: [...controller('primary', '1x70', '1x70'), broker('primary', metric, values)],
+      promql_expr_test: [
+        {
+          expr: 'count by (alertname) (ALERTS{alertstate="firing"})',
+          eval_time: '65m',
+          exp_samples: alerts.map((name) => ({ labels: `{alertname="${name}"}`, value: 1 })),
+        },
+      ],
+    }),
+  );
+
+  it.each([
+    ['Fetch', '_x14 1x5', true],
+    ['Produce', '1x14 2x5', true],
+    ['Produce', '1x20', false],
+    ['DescribeConfigs', '1+1x20', false],
+  ])('denials of %s with the counts %s raise an alert: %s', (api, values, fires) =>
+    expectToPass({
+      interval: '1m',
+      input_series: [
+        broker('primary', 'streambus_requests_total', values, `,api="${api}",error="TOPIC_AUTHORIZATION_FAILED"`),
+      ],
+      promql_expr_test: [
+        {
+          expr: 'count(ALERTS{alertname="StreamBusRequestsDenied",alertstate="firing"})',
+          eval_time: '17m',
+          exp_samples: fires ? [{ labels: '{}', value: 1 }] : [],
+        },
+      ],
+    }),
+  );
 });
 
 async function expectToPass(test: object): Promise<void> {

@@ -42,7 +42,7 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
       return empty.filter((title) => !emptyWhenWell.includes(title));
     };
     await expect.poll(fill, polling).toEqual([]);
-    await expect.poll(() => prometheus.alerts(), polling).toEqual([]);
+    await expect.poll(() => prometheus.alerts(), polling).toEqual(['StreamBusSingleReplica']);
 
     await brokers.of(3).kill();
     await expect
@@ -51,6 +51,7 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
         'StreamBusBrokerDown',
         'StreamBusOfflinePartitions',
         'StreamBusReplicaLag',
+        'StreamBusSingleReplica',
         'StreamBusUnderMinIsrPartitions',
         'StreamBusUnderReplicatedPartitions',
       ]);
@@ -58,6 +59,6 @@ describe.skipIf(!hasProgram('prometheus'))('with Prometheus, which is not on eve
     await expect.poll(() => prometheus.alerts(), polling).toContain('StreamBusNoController');
     await Promise.all([brokers.start(2), brokers.start(3)]);
     // They come back with metrics on other ports.
-    await expect.poll(() => prometheus.alerts(), polling).toEqual(['StreamBusBrokerDown']);
+    await expect.poll(() => prometheus.alerts(), polling).toEqual(['StreamBusBrokerDown', 'StreamBusSingleReplica']);
   });
 });

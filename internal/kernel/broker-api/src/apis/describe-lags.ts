@@ -14,6 +14,10 @@ export const describeLags = {
     groups: { type: 'array', versions: '0+', nullable: '0+', default: null, items: 'string' },
   },
   response: {
+    /**
+     * An entry that repeats the one before it with a lag of 0 means that the group is beyond the end of a partition.
+     * Earlier consoles add the entries up. A new field would need a version, which private APIs do not negotiate.
+     */
     lags: {
       type: 'array',
       versions: '0+',

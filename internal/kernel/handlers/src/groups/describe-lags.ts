@@ -28,22 +28,26 @@ export function describeLagsHandler(services: Services): Handler<typeof describe
       );
       const uncommitted = await findUncommitted(services, positions);
       const all: readonly Position[] = [...positions, ...uncommitted];
+      // An end that was read before the positions could be below them in a healthy group.
       const [ends, starts] = await Promise.all([
         services.replicaPositions.highWatermarks(partitionsOf(all)),
         services.replicaPositions.logStartOffsets(partitionsOf(uncommitted)),
       ]);
-      const lags = new Map<string, { group: string; topic: string; lag: number }>();
+      const lags = new Map<string, { group: string; topic: string; lag: number; isBeyondEnd: boolean }>();
       const turns = createTurns(services.clock);
       for (const { group, topic, partition, offset } of all) {
         if (turns.isOver()) await turns.next();
         const key = `${topic}/${group}`;
-        const sum = lags.get(key) ?? { group, topic, lag: 0 };
+        const sum = lags.get(key) ?? { group, topic, lag: 0, isBeyondEnd: false };
         const end = ends.get(`${topic}-${partition}`);
         const from = offset ?? starts.get(`${topic}-${partition}`);
         sum.lag = end === undefined || from === undefined || sum.lag < 0 ? -1 : sum.lag + Math.max(0, end - from);
+        sum.isBeyondEnd ||= offset !== undefined && end !== undefined && offset > end;
         lags.set(key, sum);
       }
-      return { lags: [...lags.values()] };
+      return {
+        lags: [...lags.values()].flatMap(({ isBeyondEnd, ...sum }) => (isBeyondEnd ? [sum, { ...sum, lag: 0 }] : sum)),
+      };
     },
   };
 }

@@ -9,6 +9,8 @@ export interface ClusterSample {
   readonly offline: number;
   readonly notPreferred: number;
   readonly reassigning: number;
+  /** 0 in a cluster of one machine, which has no place for a second replica. */
+  readonly singleReplica: number;
   /** Whether a broker lacks a listener that another one has. */
   readonly listenersDiffer: boolean;
   /** Brokers by status: `active`, `fenced`, `draining`. */
@@ -68,6 +70,12 @@ export function clusterMetrics(cluster: () => ClusterSample): readonly MetricFam
       name: 'streambus_cluster_reassigning_partitions',
       help: `Partitions that are being reassigned to other brokers. ${alike}`,
       source: () => cluster().reassigning,
+    }),
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_cluster_single_replica_partitions',
+      help: `Partitions with one replica; 0 in a cluster of one machine. ${alike}`,
+      source: () => cluster().singleReplica,
     }),
     declareMetric({
       type: 'gauge',

@@ -22,6 +22,7 @@ export interface LagSample {
   readonly partition: number;
   /** High watermark less committed offset, at least 0. For share groups: unfinished records. */
   readonly lagRecords: number;
+  readonly isBeyondEnd?: boolean;
 }
 
 /** Lag of all groups that this broker coordinates. */
@@ -86,6 +87,16 @@ export function groupMetrics({ groups, groupStatistics, lags }: GroupSources): r
       name: 'streambus_group_lag_unknown_partitions',
       help: 'Partitions with committed offsets whose lag is unknown: they have no leader, or it did not respond.',
       source: async () => (await lags()).unknownCount,
+    }),
+    declareMetric({
+      type: 'gauge',
+      name: 'streambus_group_offset_beyond_end',
+      help: '1 if the committed offset is beyond the high watermark, so that the group would skip records; otherwise absent.',
+      labels: ['group', 'topic', 'partition'],
+      source: async () =>
+        (await lags()).known
+          .filter(({ isBeyondEnd }) => isBeyondEnd)
+          .map(({ group, topic, partition }) => ({ labels: [group, topic, String(partition)], value: 1 })),
     }),
   ];
 }

@@ -23,6 +23,7 @@ function lookedAt(state: MetadataState): PartitionHealthCounts {
     offline: count(({ partition }) => partition.leader === undefined),
     notPreferred: count(({ partition: { leader, replicas } }) => leader !== undefined && leader !== replicas[0]),
     reassigning: count(({ partition }) => partition.addingReplicas.length + partition.removingReplicas.length > 0),
+    singleReplica: count(({ partition }) => partition.replicas.length === 1),
   };
 }
 
@@ -45,6 +46,7 @@ describe('the health of all partitions', () => {
       'offline',
       'partitions',
       'reassigning',
+      'singleReplica',
       'underMinIsr',
       'underReplicated',
     ]);

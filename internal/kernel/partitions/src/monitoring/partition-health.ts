@@ -18,6 +18,7 @@ export interface PartitionHealthCounts {
   /** The leader is not the preferred one. */
   readonly notPreferred: number;
   readonly reassigning: number;
+  readonly singleReplica: number;
 }
 
 type Problem = Exclude<keyof PartitionHealthCounts, 'partitions'>;
@@ -28,6 +29,7 @@ const bitOf: Readonly<Record<Problem, number>> = {
   offline: 4,
   notPreferred: 8,
   reassigning: 16,
+  singleReplica: 32,
 };
 
 const problems = Object.entries(bitOf) as readonly [Problem, number][];
@@ -53,6 +55,7 @@ export class PartitionHealth {
     offline: 0,
     notPreferred: 0,
     reassigning: 0,
+    singleReplica: 0,
   };
 
   get counts(): PartitionHealthCounts {
@@ -124,5 +127,6 @@ function problemsOf(partition: Partition, minInsync: number): number {
   if (leader === undefined) bits |= bitOf.offline;
   else if (leader !== replicas[0]) bits |= bitOf.notPreferred;
   if (addingReplicas.length > 0 || removingReplicas.length > 0) bits |= bitOf.reassigning;
+  if (replicas.length === 1) bits |= bitOf.singleReplica;
   return bits;
 }

@@ -98,8 +98,8 @@ function topicTable({ topics }: WatchReport): readonly string[] {
 }
 
 function groupTable({ groups }: WatchReport): readonly string[] {
-  const rows = groups.map(({ group, state, lag, lagPerSecond }) => [
-    ...[lag === null ? '-' : String(lag), describeTrend(lagPerSecond), state],
+  const rows = groups.map(({ group, state, lag, lagPerSecond, isBeyondEnd }) => [
+    ...[lag === null ? '-' : String(lag), isBeyondEnd ? 'BEYOND END' : describeTrend(lagPerSecond), state],
     group,
   ]);
   return toLines(['LAG', 'TREND', 'STATE', 'GROUP'], rows);

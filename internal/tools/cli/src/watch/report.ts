@@ -35,6 +35,7 @@ export interface WatchedGroup {
   readonly group: string;
   readonly state: string;
   readonly lag: number | null;
+  readonly isBeyondEnd?: true;
   /** Records by which the lag grows each second. */
   readonly lagPerSecond: number | null;
 }
@@ -77,9 +78,10 @@ export function reportOn(now: Sample, before: Sample | undefined): WatchReport {
           (other.recordsPerSecond ?? 0) - (one.recordsPerSecond ?? 0) || (one.topic < other.topic ? -1 : 1),
       ),
     groups: now.groups
-      .map(({ group, state, lag }) => {
+      .map((sampled) => {
+        const { group, lag } = sampled;
         const earlier = lags.get(group) ?? null;
-        return { group, state, lag, lagPerSecond: lag === null || earlier === null ? null : perSecond(lag - earlier) };
+        return { ...sampled, lagPerSecond: lag === null || earlier === null ? null : perSecond(lag - earlier) };
       })
       .sort((one, other) => (other.lag ?? -1) - (one.lag ?? -1) || (one.group < other.group ? -1 : 1)),
   };

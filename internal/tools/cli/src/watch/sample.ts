@@ -1,5 +1,6 @@
 import type { BrokerProblem } from '@streambus/broker-api';
 import {
+  anyBeyondEnd,
   listGroups,
   listOffsets,
   logEnd,
@@ -33,7 +34,12 @@ export interface Sample {
   readonly cluster: ClusterDescription;
   readonly brokerProblems: readonly BrokerProblem[];
   readonly partitions: readonly SampledPartition[];
-  readonly groups: readonly { readonly group: string; readonly state: string; readonly lag: number | null }[];
+  readonly groups: readonly {
+    readonly group: string;
+    readonly state: string;
+    readonly lag: number | null;
+    readonly isBeyondEnd?: true;
+  }[];
   /** Undefined if there is no controller, or it runs an older version. */
   readonly balance: Balance | undefined;
 }
@@ -66,7 +72,10 @@ export async function takeSample(connection: ClientConnection, clock: Clock): Pr
       inSync: inSyncReplicas.length,
       endOffset: ends.values.get(partitionName({ topic, partition })),
     })),
-    groups: groups.map(({ group, state }) => ({ group, state, lag: totalLag(progress.values.get(group) ?? []) })),
+    groups: groups.map(({ group, state }) => {
+      const read = progress.values.get(group) ?? [];
+      return { group, state, lag: totalLag(read), ...anyBeyondEnd(read) };
+    }),
   };
 }
 

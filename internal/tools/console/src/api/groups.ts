@@ -1,4 +1,5 @@
 import {
+  anyBeyondEnd,
   type DescribedGroup,
   deleteGroup,
   describeGroups,
@@ -82,6 +83,7 @@ export function addGroupRoutes(app: ConsoleApp): void {
       type: type as GroupSummary['type'],
       isQueue: (await findQueueGroups(cluster, [group])).size > 0,
       lag: totalLag(all),
+      ...anyBeyondEnd(all),
       memberCount: members.length,
       members: members.slice(0, maxMembers).map((member) => ({
         ...member,
@@ -90,7 +92,7 @@ export function addGroupRoutes(app: ConsoleApp): void {
       })),
       topics: [...Map.groupBy(all, ({ topic }) => topic)]
         .filter(([, of]) => of.some(({ committedOffset }) => committedOffset !== null))
-        .map(([topic, of]) => ({ topic, partitions: of.length, lag: totalLag(of) })),
+        .map(([topic, of]) => ({ topic, partitions: of.length, lag: totalLag(of), ...anyBeyondEnd(of) })),
     };
   });
   serve(app, groupRoutes.partitions, async ({ context, name, query }) => {
@@ -125,7 +127,7 @@ function addList(app: ConsoleApp): void {
     const { page: shown, next } = sortedPage(
       matching,
       ({ group }) => group,
-      ({ group }) => (allLags === undefined ? group : (allLags.get(group) ?? null)),
+      ({ group }) => (allLags === undefined ? group : (allLags.get(group)?.lag ?? null)),
       query,
     );
     const [described, lags, queues] = await Promise.all([
@@ -139,7 +141,7 @@ function addList(app: ConsoleApp): void {
         type: group.type as GroupSummary['type'],
         members: described.values.get(group.group)?.members.length ?? null,
         isQueue: queues.has(group.group),
-        lag: lags.get(group.group) ?? null,
+        ...(lags.get(group.group) ?? { lag: null }),
       })),
       total: matching.length,
       next,
@@ -154,13 +156,13 @@ async function readGroupLags(
   cluster: ClusterClient,
   brokerIds: readonly number[],
   groups: readonly ListedGroup[],
-): Promise<ReadonlyMap<string, number | null>> {
+): Promise<ReadonlyMap<string, Pick<GroupSummary, 'isBeyondEnd' | 'lag'>>> {
   if (groups.length === 0) return new Map();
   const { lags } = await readLags(cluster, brokerIds, { groups: groups.map(({ group }) => group) });
   return new Map(
     Array.from(
       Map.groupBy(lags, ({ group }) => group),
-      ([group, of]) => [group, sumOf(of)],
+      ([group, of]) => [group, { lag: sumOf(of), ...anyBeyondEnd(of) }],
     ),
   );
 }

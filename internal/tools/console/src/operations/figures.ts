@@ -1,5 +1,5 @@
 import { describeLags, describeTopicSizes } from '@streambus/broker-api';
-import { describeConfigs, findCoordinators, readMetadata } from '@streambus/client/admin';
+import { anyBeyondEnd, describeConfigs, findCoordinators, readMetadata } from '@streambus/client/admin';
 import type { ResponseOf } from '@streambus/kafka';
 import type { ClusterClient } from '../cluster/cluster-client.ts';
 import type { TopicFigures, TopicSummary } from '../schemas/topics.ts';
@@ -12,6 +12,7 @@ export interface GroupLag {
   readonly group: string;
   readonly topic: string;
   readonly lag: number | null;
+  readonly isBeyondEnd?: true;
 }
 
 /** Reads sizes, rates, retention and consumers of topics. */
@@ -41,7 +42,7 @@ export async function readFigures(
       retentionBytes: numberOf(values?.get('retention.bytes')),
       cleanupPolicy: values?.get('cleanup.policy') ?? null,
       consumers: (lagsOf.get(name) ?? [])
-        .map(({ group, lag }) => ({ group, lag }))
+        .map(({ topic: _topic, ...consumer }) => consumer)
         .sort((one, other) => (other.lag ?? 0) - (one.lag ?? 0) || (one.group < other.group ? -1 : 1)),
       unavailable,
     };
@@ -104,18 +105,33 @@ export async function readLags(
   wanted: { readonly topics?: readonly string[]; readonly groups?: readonly string[] },
 ): Promise<{ readonly lags: readonly GroupLag[]; readonly unavailable: number[] }> {
   const responses = await Promise.allSettled(brokerIds.map((broker) => cluster.call({ broker }, describeLags, wanted)));
-  const parts = responses.flatMap((response) => (response.status === 'fulfilled' ? response.value.lags : []));
+  const parts = responses.flatMap((response) =>
+    response.status === 'fulfilled' ? flagRepeated(response.value.lags) : [],
+  );
   // The partitions of a share group have their progress on different brokers.
   const lags = new Map<string, GroupLag>();
-  for (const { group, topic, lag } of parts) {
+  for (const part of parts) {
+    const { group, topic, lag } = part;
     const key = `${topic}/${group}`;
-    const { lag: before = 0 } = lags.get(key) ?? {};
-    lags.set(key, { group, topic, lag: before === null || lag < 0 ? null : before + lag });
+    const before: GroupLag = lags.get(key) ?? { group, topic, lag: 0 };
+    lags.set(key, {
+      ...before,
+      lag: before.lag === null || lag < 0 ? null : before.lag + lag,
+      ...anyBeyondEnd([part]),
+    });
   }
   return {
     lags: [...lags.values()],
     unavailable: brokerIds.filter((_, index) => responses[index]?.status === 'rejected'),
   };
+}
+
+/** One broker repeats a group and topic only if the group is beyond the end; see {@link describeLags}. */
+function flagRepeated(lags: ResponseOf<typeof describeLags>['lags']) {
+  return lags.map((part, at) => ({
+    ...part,
+    isBeyondEnd: lags[at - 1]?.group === part.group && lags[at - 1]?.topic === part.topic,
+  }));
 }
 
 async function readRetention(

@@ -191,3 +191,10 @@ describe('a sick broker', () => {
     expect(first?.summary).toContain('or broker 0 is cut off');
   });
 });
+
+it('a group beyond the end of a partition is critical, although it has no lag', () => {
+  const lags = [{ group: 'audit', topic: 'mails', lag: 0, isBeyondEnd: true } as const];
+  expect(assess({ ...healthy, groups: { listed: [], lags, unavailable: [] } }).problems).toMatchObject([
+    { severity: 'critical', summary: 'Offsets beyond the end of a partition in group audit' },
+  ]);
+});

@@ -95,6 +95,14 @@ function assessGroups(findings: Findings, { groups, uncommitted }: Facts): void 
     findings.addUnknown('Consumer lag', `A partition read by ${named('group', [...unknown])} is unavailable.`);
   }
   assessUncommitted(findings, uncommitted);
+  const beyond = new Set(lags.filter(({ isBeyondEnd }) => isBeyondEnd).map(({ group }) => group));
+  if (beyond.size > 0) {
+    findings.add('critical', {
+      summary: `Offsets beyond the end of a partition in ${named('group', [...beyond])}`,
+      remedy: 'The consumers would skip new records. Stop them, and reset the offsets of those partitions.',
+      section: 'groups',
+    });
+  }
   const behind = new Set(lags.filter(({ lag }) => (lag ?? 0) > maxLagRecords).map(({ group }) => group));
   if (behind.size > 0) {
     findings.add('warning', {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { flag, pageQuery } from './topics.ts';
+import { flag, isBeyondEnd, pageQuery } from './topics.ts';
 
 const groupType = z
   .enum(['classic', 'consumer', 'share', 'streams'])
@@ -26,6 +26,7 @@ export const groupSummary = z.object({
     .describe(
       "records that the group has not read; null: it is a queue's, it has read nothing yet, or a leader does not respond",
     ),
+  isBeyondEnd,
 });
 export type GroupSummary = z.infer<typeof groupSummary>;
 
@@ -60,7 +61,7 @@ export const groupDescription = groupSummary.omit({ members: true }).extend({
     .number()
     .describe('partitions with a member or records, but no committed offset; all their records count as lag'),
   topics: z
-    .array(z.object({ topic: z.string(), partitions: z.number(), lag: z.number().nullable() }))
+    .array(z.object({ topic: z.string(), partitions: z.number(), lag: z.number().nullable(), isBeyondEnd }))
     .describe('topics that the group has read'),
 });
 export type GroupDescription = z.infer<typeof groupDescription>;
@@ -82,6 +83,7 @@ const groupPartition = z.object({
     ),
   endOffset: z.number().nullable().describe('null while the leader does not respond'),
   lag: z.number().nullable(),
+  isBeyondEnd,
   memberId: z.string().nullable().describe('the member that reads the partition; null: none, or several'),
 });
 export type GroupPartition = z.infer<typeof groupPartition>;

@@ -40,9 +40,15 @@ export const topicPage = z.object({
 });
 export type TopicPage = z.infer<typeof topicPage>;
 
+export const isBeyondEnd = z
+  .boolean()
+  .optional()
+  .describe('true if a committed offset is beyond the end, so that the group would skip new records; otherwise absent');
+
 const topicConsumer = z.object({
   group: z.string(),
   lag: z.number().nullable().describe('records that the group has not read; null while a leader does not respond'),
+  isBeyondEnd,
 });
 
 export const topicFigures = topicSummary.extend({

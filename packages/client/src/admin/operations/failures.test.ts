@@ -203,3 +203,18 @@ it('keeps the position in a reset by no time', async () => {
   const target = { kind: 'byTime', ms: 0, nowMs: 0 } as const;
   expect(await resolveTarget(transportOf(down), [range], target)).toMatchObject([{ to: 4 }]);
 });
+
+it.each([
+  [0, undefined],
+  [100, true],
+])('a group that is %i records ahead of a growing partition is beyond its end: %s', async (ahead, isBeyondEnd) => {
+  let end = 0;
+  const transport = transportOf((_, api) => {
+    if (api === apis.metadata) return { errorCode: 0, brokers: [], ...orders({ partitionIndex: 0, leaderId: 1 }) };
+    if (api === apis.listOffsets) return orders({ partitionIndex: 0, errorCode: 0, offset: end });
+    const committed = orders({ partitionIndex: 0, errorCode: 0, committedOffset: ++end + ahead });
+    return { groups: [{ groupId: 'billing', errorCode: 0, ...committed }] };
+  });
+  const { values } = await readProgress(transport, [{ group: 'billing' }]);
+  expect(values.get('billing')?.map((each) => [each.lag, each.isBeyondEnd])).toEqual([[0, isBeyondEnd]]);
+});

@@ -19,6 +19,8 @@ export interface PartitionProgress extends TopicPartition {
    * offset, all records of the partition count. Null if unknown.
    */
   readonly lag: number | null;
+  /** Present if the committed offset is beyond the end, so that the group would skip the next records. Reset it. */
+  readonly isBeyondEnd?: true;
   /** The ids of the members that it is assigned to: at most one, except in a share group. */
   readonly members: readonly string[];
 }
@@ -53,6 +55,7 @@ export async function readProgress(transport: AdminTransport, groups: readonly G
       if (partitions.get(name)?.offset === undefined) uncommitted.add(each);
     }
   }
+  // An end that was read before the commits could be below them in a healthy group.
   const ends = await listOffsets(transport, metadata?.partitions ?? [], logEnd);
   const written = [...uncommitted].filter((each) => (ends.values.get(partitionName(each)) ?? 0) > 0);
   const starts = await listOffsets(transport, written, logStart);
@@ -71,6 +74,13 @@ export function totalLag(partitions: readonly Pick<PartitionProgress, 'committed
   if (partitions.every(({ committedOffset }) => committedOffset === null)) return null;
   const lags = partitions.map(({ lag }) => lag);
   return lags.reduce((sum, lag) => (sum === null || lag === null ? null : sum + lag), 0);
+}
+
+/** The flag of a sum of lags: present if any part has it. */
+export function anyBeyondEnd(
+  parts: readonly { readonly isBeyondEnd?: boolean }[],
+): Pick<PartitionProgress, 'isBeyondEnd'> {
+  return parts.some(({ isBeyondEnd }) => isBeyondEnd) ? { isBeyondEnd: true } : {};
 }
 
 type ReadPartition = TopicPartition & Partial<CommittedOffset> & { readonly members: string[] };
@@ -102,5 +112,13 @@ function toProgress(
   const from = offset ?? (end === 0 ? 0 : start);
   // A topic that was created again may end before the committed offset.
   const behind = end === undefined || from === undefined ? null : Math.max(0, end - from);
-  return { topic, partition, committedOffset: offset ?? null, endOffset: end ?? null, lag: lag ?? behind, members };
+  const progress = {
+    topic,
+    partition,
+    committedOffset: offset ?? null,
+    endOffset: end ?? null,
+    lag: lag ?? behind,
+    members,
+  };
+  return offset !== undefined && end !== undefined && offset > end ? { ...progress, isBeyondEnd: true } : progress;
 }

@@ -1,4 +1,5 @@
 import {
+  anyBeyondEnd,
   type DescribedGroup,
   type GroupMember,
   type PartitionProgress,
@@ -17,12 +18,14 @@ import { createTransport } from '../../client/transport.ts';
 import { addGroupArgument, type GroupOption, theGroups } from '../../options/group-argument.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { formatTable, toCell } from '../../output/table.ts';
+import { warnOfOffsetsBeyondEnd } from './beyond-end.ts';
 
 interface DescribeOptions extends ResultOptions, ConnectionOptions, GroupOption {}
 
 /** A group as `--json` prints it. */
 type GroupReport = DescribedGroup & {
   readonly lag: number | null;
+  readonly isBeyondEnd?: true;
   readonly partitions: readonly PartitionProgress[];
   /** The settings of this group; others have the values of the broker. */
   readonly configs: Readonly<Record<string, string>>;
@@ -46,9 +49,16 @@ export function defineDescribe(command: Command, context: CliContext): void {
     const reports = described.map((group): GroupReport => {
       const read = progress.get(group.group) ?? [];
       const partitions = group.type === 'share' ? read.map(finished) : read;
-      return { ...group, lag: totalLag(partitions), partitions, configs: settings.get(group.group) ?? {} };
+      return {
+        ...group,
+        lag: totalLag(partitions),
+        ...anyBeyondEnd(partitions),
+        partitions,
+        configs: settings.get(group.group) ?? {},
+      };
     });
     printResult(context, options, reports, reports.map(formatReport).join('\n'));
+    warnOfOffsetsBeyondEnd(context, progress);
   });
 }
 

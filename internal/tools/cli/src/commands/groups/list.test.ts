@@ -19,3 +19,15 @@ it('prints the groups and fails, if their coordinator stops after it has listed 
   await expect(printGroups(transport, { json: true }, context)).rejects.toThrow('broker 1 is not running');
   expect(JSON.parse(printed.join(''))).toMatchObject([{ group: 'billing', members: null, lag: null }]);
 });
+
+it('flags a group whose offset is beyond the end', async () => {
+  const partitions = [{ partitionIndex: 0, errorCode: 0, leaderId: 1, offset: 4, committedOffset: 9 }];
+  const topics = [{ errorCode: 0, name: 'orders', partitions }];
+  const groups = [{ errorCode: 0, groupId: 'billing', groupType: 'classic', groupState: 'Empty', topics }];
+  const transport = { call: async () => ({ errorCode: 0, brokers: [{ nodeId: 1 }], topics, groups }) as never };
+  const printed: string[] = [];
+  const output = { write: (text: string) => printed.push(text) };
+  await printGroups(transport, { json: true }, { stdout: output, stderr: output } as unknown as CliContext);
+  expect(printed.pop()).toMatch(/billing .* orders-0.*SB_OFFSET_BEYOND_END/);
+  expect(JSON.parse(printed.join(''))).toMatchObject([{ lag: 0, isBeyondEnd: true }]);
+});

@@ -1,5 +1,6 @@
 import {
   type AdminTransport,
+  anyBeyondEnd,
   describeGroups,
   kafkaErrorOf,
   type ListedGroup,
@@ -19,6 +20,7 @@ import { createTransport } from '../../client/transport.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
 import { advise } from '../../output/warning.ts';
+import { warnOfOffsetsBeyondEnd } from './beyond-end.ts';
 
 interface ListOptions extends ResultOptions, ConnectionOptions {}
 
@@ -27,6 +29,7 @@ interface SummarizedGroup extends ListedGroup {
   readonly members: number | null;
   /** Also null without any committed offset. */
   readonly lag: number | null;
+  readonly isBeyondEnd?: true;
 }
 
 export function defineList(command: Command, context: CliContext): void {
@@ -49,10 +52,12 @@ export async function printGroups(
       ...group,
       members: described.values.get(group.group)?.members.length ?? (group.state === 'Empty' ? 0 : null),
       lag: totalLag(progress.values.get(group.group) ?? []),
+      ...anyBeyondEnd(progress.values.get(group.group) ?? []),
     }))
     .sort((one, other) => (other.lag ?? -1) - (one.lag ?? -1) || (one.group < other.group ? -1 : 1));
   const isUnknown = groups.length === 0 && errors.size > 0;
   printResult(context, options, summaries, isUnknown ? '' : formatSummaries(summaries));
+  warnOfOffsetsBeyondEnd(context, progress.values);
   if (errors.size > 0)
     throw new CliError('CLI_FAILED', `groups are missing from the list: ${describeFailures(errors.values())}`);
   const failures = [...described.errors.values(), ...progress.errors.values()].filter(

@@ -7,7 +7,7 @@ import { ErrorText } from '../../parts/error-text.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { Text } from '../../parts/text.tsx';
 import { linkTo } from '../../shell/router.ts';
-import { Count } from '../lists/figures.tsx';
+import { BeyondEnd, Count } from '../lists/figures.tsx';
 import { Pager, useLatest, usePages } from '../lists/pages.tsx';
 import { formatTrend } from './format-trend.ts';
 import { remember, trendOf } from './lag-history.ts';
@@ -37,7 +37,12 @@ const columns: readonly Column<Row>[] = [
   {
     title: 'Lag',
     isNumber: true,
-    cell: ({ lag }) => <Count value={lag} reason="unknown: the leader does not respond" />,
+    cell: ({ lag, isBeyondEnd }) => (
+      <>
+        {isBeyondEnd && <BeyondEnd />}
+        <Count value={lag} reason="unknown: the leader does not respond" />
+      </>
+    ),
   },
   { title: 'Trend', cell: ({ trend }) => (trend === undefined ? '' : formatTrend(trend)) },
   { title: 'Member', cell: ({ memberId }) => (memberId === null ? '' : <Text value={memberId} length={60} />) },

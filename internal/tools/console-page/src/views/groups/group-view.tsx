@@ -13,7 +13,7 @@ import { PageHead } from '../../parts/page-head.tsx';
 import { Table } from '../../parts/table.tsx';
 import { Text } from '../../parts/text.tsx';
 import { linkTo, type ViewProperties } from '../../shell/router.ts';
-import { Count, Facts } from '../lists/figures.tsx';
+import { BeyondEnd, Count, Facts } from '../lists/figures.tsx';
 import { formatTrend } from './format-trend.ts';
 import { GroupState } from './group-badges.tsx';
 import { GroupPartitions } from './group-partitions.tsx';
@@ -104,7 +104,7 @@ function QueueGroup({ group }: { readonly group: GroupDescription }) {
 }
 
 function Description({ group }: { readonly group: GroupDescription }) {
-  const { lag, state, type, assignor, coordinator, memberCount, uncommittedPartitions } = group;
+  const { lag, state, type, assignor, coordinator, memberCount, isBeyondEnd } = group;
   const samples = useMemo(() => {
     const sample = { timeMs: Date.now(), read: group.committedRecords, isIdle: memberCount === 0 };
     return lag === null ? [] : remember(`group ${group.group}`, { ...sample, lag });
@@ -115,9 +115,12 @@ function Description({ group }: { readonly group: GroupDescription }) {
       <Facts
         facts={[
           ['State', <GroupState key="state" state={state} />],
-          ['Lag', <Lag key="lag" lag={lag} uncommittedPartitions={uncommittedPartitions} />],
+          ['Lag', <Lag key="lag" group={group} />],
           ['Trend', trend === undefined ? 'measuring…' : formatTrend(trend)],
-          ['Caught up', lag === null || trend === undefined ? '–' : formatCatchUp(lag, trend, memberCount)],
+          [
+            'Caught up',
+            isBeyondEnd || lag === null || trend === undefined ? '–' : formatCatchUp(lag, trend, memberCount),
+          ],
           ['Type', assignor === null || assignor === '' ? type : `${type}, ${assignor}`],
           ['Coordinator', coordinator],
         ]}
@@ -138,10 +141,11 @@ function Description({ group }: { readonly group: GroupDescription }) {
 }
 
 /** The lag, and in how many partitions the group has no committed offset. */
-function Lag({ lag, uncommittedPartitions }: Pick<GroupDescription, 'lag' | 'uncommittedPartitions'>) {
+function Lag({ group: { lag, isBeyondEnd, uncommittedPartitions } }: { readonly group: GroupDescription }) {
   const isKnown = uncommittedPartitions === 0;
   return (
     <>
+      {isBeyondEnd && <BeyondEnd />}
       {(lag !== null || isKnown) && <Count value={lag} />}
       {!isKnown && (
         <span class="faint">

@@ -8,7 +8,7 @@ import { PageHead } from '../../parts/page-head.tsx';
 import { QueueBadge } from '../../parts/queue-badge.tsx';
 import { type Column, Table, useSort } from '../../parts/table.tsx';
 import { linkTo } from '../../shell/router.ts';
-import { Count, GroupLink } from '../lists/figures.tsx';
+import { BeyondEnd, Count, GroupLink } from '../lists/figures.tsx';
 import { NoPermission } from '../lists/no-permission.tsx';
 import { Pager, useLatest, usePages } from '../lists/pages.tsx';
 import { GroupState } from './group-badges.tsx';
@@ -33,9 +33,12 @@ const columns: readonly Column<GroupSummary>[] = [
     title: 'Lag',
     sort: 'lag',
     isNumber: true,
-    cell: ({ lag, isQueue }) =>
+    cell: ({ lag, isBeyondEnd, isQueue }) =>
       !isQueue && (
-        <Count value={lag} reason="unknown: the group has committed no offset, or a leader does not respond" />
+        <>
+          {isBeyondEnd && <BeyondEnd />}
+          <Count value={lag} reason="unknown: the group has committed no offset, or a leader does not respond" />
+        </>
       ),
   },
   { title: 'Type', cell: ({ type }) => type },

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { Badge } from '../../parts/badge.tsx';
 import { formatBytes, formatCount, formatDuration } from '../../parts/format.ts';
 import { Text } from '../../parts/text.tsx';
 import { linkTo } from '../../shell/router.ts';
@@ -9,6 +10,15 @@ export function Unknown({ reason }: { readonly reason: string }) {
     <span class="faint" title={reason}>
       <span aria-hidden="true">–</span>
       <span class="unseen">{reason}</span>
+    </span>
+  );
+}
+
+/** Precedes the lag of a group whose committed offset is beyond the end of a partition. */
+export function BeyondEnd() {
+  return (
+    <span title="The group would skip new records. Reset its offsets.">
+      <Badge tone="bad">beyond the end</Badge>{' '}
     </span>
   );
 }

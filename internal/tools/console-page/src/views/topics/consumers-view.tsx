@@ -6,7 +6,7 @@ import { nameAll } from '../../parts/format.ts';
 import { Table } from '../../parts/table.tsx';
 import { TopicHeader } from '../../parts/topic-header.tsx';
 import { linkTo, type ViewProperties } from '../../shell/router.ts';
-import { Bytes, Count, Facts, formatRate, formatRetention, GroupLink } from '../lists/figures.tsx';
+import { BeyondEnd, Bytes, Count, Facts, formatRate, formatRetention, GroupLink } from '../lists/figures.tsx';
 
 const refreshMs = 3000;
 
@@ -53,7 +53,12 @@ export function ConsumersView({ names }: ViewProperties) {
             {
               title: 'Lag',
               isNumber: true,
-              cell: ({ lag }) => <Count value={lag} reason="unknown: a leader does not respond" />,
+              cell: ({ lag, isBeyondEnd }) => (
+                <>
+                  {isBeyondEnd && <BeyondEnd />}
+                  <Count value={lag} reason="unknown: a leader does not respond" />
+                </>
+              ),
             },
           ]}
         />

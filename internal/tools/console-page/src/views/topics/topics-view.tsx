@@ -11,7 +11,7 @@ import { QueueBadge } from '../../parts/queue-badge.tsx';
 import { type Column, Table, useSort } from '../../parts/table.tsx';
 import { Text } from '../../parts/text.tsx';
 import { linkTo } from '../../shell/router.ts';
-import { Bytes, Count, formatRate, formatRetention, GroupLink } from '../lists/figures.tsx';
+import { BeyondEnd, Bytes, Count, formatRate, formatRetention, GroupLink } from '../lists/figures.tsx';
 import { NoPermission } from '../lists/no-permission.tsx';
 import { Pager, useLatest, usePages } from '../lists/pages.tsx';
 import { CreateTopicDialog } from './create-topic-dialog.tsx';
@@ -77,9 +77,9 @@ const columns: readonly Column<Row>[] = [
 function Consumers({ topic, consumers }: { readonly topic: string; readonly consumers: TopicFigures['consumers'] }) {
   return (
     <>
-      {consumers.slice(0, shownConsumers).map(({ group, lag }) => (
+      {consumers.slice(0, shownConsumers).map(({ group, lag, isBeyondEnd }) => (
         <div key={group}>
-          <GroupLink group={group} /> <Lag lag={lag} />
+          <GroupLink group={group} /> {isBeyondEnd ? <BeyondEnd /> : <Lag lag={lag} />}
         </div>
       ))}
       {consumers.length > shownConsumers && (
