@@ -13,9 +13,10 @@ missing=()
 
 # The Debian packages of each tool. Tools without an entry have a function install_TOOL, or cannot be installed.
 declare -A debian=(
-  [chromium]=chromium [curl]=curl [fish]=fish [go]=golang-go [ip]=iproute2 [jq]=jq [kcat]=kcat [keytool]=default-jdk-headless
+  [buildah]=buildah [chromium]=chromium [curl]=curl [fish]=fish [go]=golang-go [ip]=iproute2 [jq]=jq [kcat]=kcat [keytool]=default-jdk-headless
   [librdkafka]=librdkafka-dev [mvn]=maven [openssl]=openssl [pgbouncer]=pgbouncer [postgresql]=postgresql [prometheus]=prometheus [promtool]=prometheus
   [python3]='python3 python3-venv' [redis-server]=redis-server [script]=bsdutils [wine]='wine wine64' [zsh]=zsh
+  [mkfs.btrfs]=btrfs-progs [mkfs.ext4]=e2fsprogs [mkfs.xfs]=xfsprogs
 )
 
 has() {
@@ -23,7 +24,14 @@ has() {
     chromium) command -v chromium || command -v google-chrome ;;
     confluent-kafka) python3 -c 'import confluent_kafka' ;;
     git-history) [ "$(git rev-parse --is-shallow-repository)" = false ] && git merge-base --is-ancestor 4ebdeab HEAD ;;
+    kubernetes) command -v helm && command -v kubectl && command -v kube-apiserver && command -v etcd ;;
     librdkafka) [ -e /usr/include/librdkafka/rdkafka.h ] ;;
+    mkfs.*)
+      truncate -s 300M "$scratch/$1" && "$1" -q "$scratch/$1" && unshare --mount mount -o loop "$scratch/$1" "$scratch"
+      local code=$?
+      rm -f "$scratch/$1"
+      return "$code"
+      ;;
     pgbouncer) command -v pgbouncer || [ -x /usr/sbin/pgbouncer ] ;;
     postgresql) compgen -G '/usr/lib/postgresql/*/bin/initdb' || command -v initdb ;;
     root) unshare --net --mount mount -t tmpfs none "$scratch" ;;
@@ -42,6 +50,12 @@ install_confluent-kafka() {
 install_weed() {
   timeout 300 micromamba create -y -q -p "$scratch/seaweedfs" --override-channels -c conda-forge seaweedfs &&
     PATH="$PATH:$scratch/seaweedfs/bin"
+}
+
+# These come first in PATH, because the tests need Helm 4.
+install_kubernetes() {
+  timeout 600 micromamba create -y -q -p "$scratch/kubernetes" --override-channels -c conda-forge \
+    'kubernetes-helm>=4' kubernetes-server kubernetes-client etcd && PATH="$scratch/kubernetes/bin:$PATH"
 }
 
 install_debian() {

@@ -1,4 +1,4 @@
-import type { DiskFile } from '@streambus/runtime';
+import { DiskError, type DiskFile, fallbackTo } from '@streambus/runtime';
 import type { LogContext } from '../context/log-context.ts';
 import { segmentFileName } from '../context/segment-name.ts';
 import type { CheckpointWriter } from '../recovery/checkpoint-writer.ts';
@@ -29,6 +29,8 @@ export class ActiveSegment {
   readonly #state: LogState;
   readonly #syncer: LogSyncer;
   readonly #checkpoints: CheckpointWriter;
+  /** The last segment while its file ends with a part of a rejected frame. Nothing may follow before that is cut off. */
+  #torn: Segment | undefined;
 
   constructor(context: LogContext, state: LogState, syncer: LogSyncer, checkpoints: CheckpointWriter) {
     this.#context = context;
@@ -42,7 +44,7 @@ export class ActiveSegment {
     const { segments, tail } = this.#state;
     const segment = segments.last;
     const isSyncedByWrite = this.#readPolicy();
-    if (segment === undefined || segment.sealed) return undefined;
+    if (segment === undefined || segment.sealed || this.#torn !== undefined) return undefined;
     if (segment.unsyncedLease?.mode !== this.#modeOf(segment, isSyncedByWrite)) return undefined;
     if (tail.waitingFrames === 0 || this.#mustRoll(segment, tail.waitingFrame(0))) return undefined;
     if (this.#mustSave(isSyncedByWrite) || this.#mustName(segment, isSyncedByWrite)) return undefined;
@@ -54,6 +56,7 @@ export class ActiveSegment {
   async prepare(): Promise<WriteTarget | undefined> {
     const isSyncedByWrite = this.#readPolicy();
     const { directoryState, directory, resources } = this.#context;
+    if (this.#torn !== undefined) await this.#cutTorn(this.#torn, isSyncedByWrite);
     if (resources.journal?.lastKeptFrames(directory) !== undefined) await this.discardKeptEntries();
     if (this.#mustSave(isSyncedByWrite)) await this.#checkpoints.save();
     if (directoryState.mayBeUnsynced || directoryState.mayHaveUnsyncedSize) await this.syncInherited();
@@ -111,6 +114,7 @@ export class ActiveSegment {
   }
 
   async #seal(segment: Segment, isSyncedByWrite: boolean): Promise<void> {
+    if (this.#torn !== undefined) await this.#cutTorn(this.#torn, isSyncedByWrite);
     segment.sealed = true;
     this.#context.counters.rolls++;
     if (isSyncedByWrite) await this.#syncer.sync();
@@ -121,12 +125,43 @@ export class ActiveSegment {
   }
 
   /** Truncates what a rejected write left behind, and syncs the file so that it does not reappear after a crash. */
-  async cutBack({ segment, isSyncedByWrite }: WriteTarget): Promise<void> {
+  cutBack({ segment, isSyncedByWrite }: WriteTarget): Promise<void> {
+    return this.#cut(segment, isSyncedByWrite, (file) => this.#removeRejected(segment, file));
+  }
+
+  /**
+   * A copy-on-write file system needs space even to truncate. That can wait unless a whole frame was written, because
+   * recovery discards an incomplete one.
+   */
+  async #removeRejected(segment: Segment, file: DiskFile): Promise<void> {
+    const { tail } = this.#state;
+    for (;;) {
+      try {
+        return await file.truncate(segment.sizeBytes);
+      } catch (thrown) {
+        if (!(thrown instanceof DiskError && thrown.code === 'DISK_FULL')) throw thrown;
+        const leftBytes = (await file.size()) - segment.sizeBytes;
+        if (leftBytes <= 0) return;
+        if (tail.waitingFrames > 0 && leftBytes < tail.waitingFrame(0).sizeBytes) break;
+        if (!(await this.#context.resources.makeRoom?.(false).catch(fallbackTo(false)))) throw thrown;
+      }
+    }
+    this.#torn = segment;
+  }
+
+  async #cutTorn(segment: Segment, isSyncedByWrite: boolean): Promise<void> {
+    // A truncation of the log may have removed the segment.
+    if (segment === this.#state.segments.last)
+      await this.#cut(segment, isSyncedByWrite, (file) => file.truncate(segment.sizeBytes));
+    this.#torn = undefined;
+  }
+
+  async #cut(segment: Segment, isSyncedByWrite: boolean, truncate: (file: DiskFile) => Promise<void>): Promise<void> {
     // Otherwise the truncation would extend the file over blocks that have no space.
     if (segment.unwritten?.isReserved === true) await this.#syncer.sync();
     const lease = await this.#context.resources.files.acquire(segment.path, this.#modeOf(segment, isSyncedByWrite));
     try {
-      await lease.file.truncate(segment.sizeBytes);
+      await truncate(lease.file);
       // Linux reports an error to only one of two concurrent syncs, so all go through the syncer.
       this.#syncer.noteWritten(segment);
       await this.#syncer.sync();

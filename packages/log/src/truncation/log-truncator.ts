@@ -138,7 +138,13 @@ export class LogTruncator {
     if (tail.waitingFrames > 0) return;
     const aged = options.nowMs - segment.createdMs >= this.#context.settings.segmentAgeMs;
     if (!aged && !isExpired(segment, options) && options.roll !== true) return;
-    await this.#parts.writer.seal(segment);
+    try {
+      await this.#parts.writer.seal(segment);
+    } catch (thrown) {
+      // The disk is too full to cut off a rejected write. Removing the earlier segments may change that.
+      if (thrown instanceof DiskError && thrown.code === 'DISK_FULL') return;
+      throw thrown instanceof DiskError ? this.#refusal(thrown) : thrown;
+    }
     await this.#parts.syncer.sync();
     this.#parts.checkpoints.saveInBackground();
   }

@@ -5,7 +5,7 @@ import { reportIfProgrammingError } from '../base/programming-errors.ts';
 import { DiskError } from '../ports/disk.ts';
 import type { CallTracker } from '../ports/disk-calls.ts';
 import { FileThreads } from './file-threads.ts';
-import { diskErrorCode } from './node-errors.ts';
+import { diskErrorCode, diskReasonOf } from './node-errors.ts';
 
 const fileThreads = new FileThreads(process.env['UV_THREADPOOL_SIZE']);
 
@@ -47,5 +47,5 @@ export function call<T = void>(operation: string, path: string, run: (done: Done
 export function toDiskError(operation: string, path: string, cause: Error): DiskError {
   const code = diskErrorCode(cause);
   const retriable = code === 'DISK_FULL' || code === 'DISK_TOO_MANY_FILES';
-  return new DiskError(code, `${operation} ${path}: ${cause.message}`, { cause, retriable, outcome: 'unknown' });
+  return new DiskError(code, `${operation} ${path}: ${diskReasonOf(cause)}`, { cause, retriable, outcome: 'unknown' });
 }

@@ -5,6 +5,7 @@ import { DiskError, type DiskFile, type FileWrite, type OrderedWrites } from '..
 import type { CallTracker } from '../ports/disk-calls.ts';
 import type { DirectWrites } from './direct-writes.ts';
 import { call, type Done, toDiskError, tracked } from './file-calls.ts';
+import { preallocation } from './preallocation.ts';
 import { loadedSystemCalls } from './system-calls.ts';
 import { maxBatchBytes, maxBatchedWriteBytes, maxBatchWrites, type SmallWrite, WriteThread } from './write-thread.ts';
 import { noteBuffer } from './young-buffers.ts';
@@ -76,6 +77,7 @@ export class NodeDiskFile implements DiskFile {
       if (totalBytes + sizeBytes > maxBatchBytes || writes.length === maxBatchWrites) break;
       totalBytes += sizeBytes;
       files.push(file);
+      preallocation.noteWrite(file.path, position + sizeBytes);
       writes.push({ descriptor: file.#descriptor, chunks, sizeBytes, position });
     }
     const last = files.at(-1);
@@ -136,6 +138,7 @@ export class NodeDiskFile implements DiskFile {
     checkArgument('mayBlock', mayBlock, is.boolean);
     checkArgument('position', position, isPosition);
     const sizeBytes = sizeOf(chunks);
+    preallocation.noteWrite(this.path, position + sizeBytes);
     if (mayBlock && (await this.#writeDirectly(chunks, sizeBytes, position))) return;
     if (this.#writing.directWrites === undefined || sizeBytes > maxBatchedWriteBytes) {
       await this.#writeInPool(chunks, position);
@@ -214,6 +217,7 @@ export class NodeDiskFile implements DiskFile {
     const descriptor = this.#descriptor;
     if (descriptor === undefined) return;
     this.#descriptor = undefined;
+    preallocation.noteClosed(this.path);
     // Wait for the write, or it could go to the next file that gets the same descriptor.
     await this.#batchedWrite;
     await call('close', this.path, (done) => fs.close(descriptor, done));

@@ -6,7 +6,7 @@ import { DiskError, type DiskLock } from '../ports/disk.ts';
 import { parentDirectory } from '../ports/paths.ts';
 import { writeHolder } from './legacy-pid-lock.ts';
 import { describeHolder, lockedBy } from './lock-holder.ts';
-import { diskErrorCode } from './node-errors.ts';
+import { diskErrorCode, diskReasonOf } from './node-errors.ts';
 import { lockFile, type OperatingSystemLock } from './operating-system-lock.ts';
 
 /** Suffix of the file that is locked. The lock file itself only identifies the holder. */
@@ -41,7 +41,7 @@ export async function lockNodeFile(path: string): Promise<DiskLock> {
     if (thrown instanceof DiskError) throw thrown;
     rethrowProgrammingError(thrown);
     const cause = toError(thrown);
-    throw new DiskError(diskErrorCode(cause), `lock ${path}: ${cause.message}`, { cause });
+    throw new DiskError(diskErrorCode(cause), `lock ${path}: ${diskReasonOf(cause)}`, { cause });
   }
   let released: Promise<void> | undefined;
   return {
@@ -62,6 +62,6 @@ async function canonicalPath(path: string): Promise<string> {
   } catch (thrown) {
     rethrowProgrammingError(thrown);
     const cause = toError(thrown);
-    throw new DiskError(diskErrorCode(cause), `lock ${path}: ${cause.message}`, { cause });
+    throw new DiskError(diskErrorCode(cause), `lock ${path}: ${diskReasonOf(cause)}`, { cause });
   }
 }

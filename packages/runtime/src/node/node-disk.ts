@@ -12,6 +12,7 @@ import { nodeClock } from './node-clock.ts';
 import { NodeDiskFile } from './node-disk-file.ts';
 import { lockNodeFile } from './node-disk-lock.ts';
 import { diskErrorCode, systemCode } from './node-errors.ts';
+import { preallocation } from './preallocation.ts';
 import { realTimers } from './real-timers.ts';
 import { SmallFiles } from './small-files.ts';
 import { openUncachedFile } from './uncached-file.ts';
@@ -37,8 +38,9 @@ const openFlags: Readonly<Record<DiskOpenMode, number>> = {
 
 const isOpenMode = is.oneOf(...Object.keys(openFlags));
 
-/** The types of ext4, XFS and tmpfs in statfs(2). */
-const writesInPlace = [0xef53, 0x58465342, 0x01021994];
+/** The types of file systems in statfs(2). */
+const [ext4, xfs, tmpfs] = [0xef53, 0x58465342, 0x01021994];
+const writesInPlace = [ext4, xfs, tmpfs];
 
 const smallFiles = new SmallFiles();
 
@@ -124,7 +126,11 @@ export function createNodeDisk(): Disk {
     lock: lockNodeFile,
     async freeBytes(path) {
       const stats = await readSpace(path);
-      return stats.bavail * blockBytes(stats);
+      if (stats.type !== xfs) return unallocatedBytes(stats);
+      return preallocation.freeBytes(path, () => readSpace(path).then(unallocatedBytes));
+    },
+    async trackPreallocation(directory) {
+      if ((await readSpace(directory)).type === xfs) await preallocation.search(directory);
     },
     async totalBytes(path) {
       const stats = await readSpace(path);
@@ -242,6 +248,10 @@ function removeAny(path: string, done: (error: NodeJS.ErrnoException | null) => 
 /** Blocks are counted in `frsize`, which older Node versions lack. On virtiofs, `bsize` is 256 times as large. */
 function blockBytes({ frsize, bsize }: fs.StatsFs): number {
   return frsize || bsize;
+}
+
+function unallocatedBytes(stats: fs.StatsFs): number {
+  return stats.bavail * blockBytes(stats);
 }
 
 function readSpace(path: string): Promise<fs.StatsFs> {

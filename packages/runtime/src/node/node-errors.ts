@@ -33,7 +33,19 @@ const networkCodes: Readonly<Record<string, NetworkErrorCode>> = {
 /** The system's error name, such as ENOSPC; empty if there is none. */
 export function systemCode(thrown: unknown): string {
   const error = toError(thrown);
+  if (exceedsQuota(error)) return 'EDQUOT';
   return 'code' in error && typeof error.code === 'string' ? error.code : '';
+}
+
+/** libuv has no name for EDQUOT, so Node reports "UNKNOWN" or "Unknown system error", depending on the call. */
+function exceedsQuota(error: Error): boolean {
+  if (!('errno' in error && 'code' in error && /^unknown/i.test(String(error.code)))) return false;
+  return error.errno === -process.getBuiltinModule('node:os').constants.errno.EDQUOT;
+}
+
+/** The message of a failed file operation. */
+export function diskReasonOf(error: Error): string {
+  return exceedsQuota(error) ? 'EDQUOT: disk quota exceeded' : error.message;
 }
 
 export function diskErrorCode(error: unknown): DiskErrorCode {

@@ -2,6 +2,7 @@ import { randomFillSync } from 'node:crypto';
 import * as fs from 'node:fs/promises';
 import type { DatabaseSync } from 'node:sqlite';
 import { DiskError } from '../ports/disk.ts';
+import { diskErrorCode } from './node-errors.ts';
 
 /** SQLite's primary result codes (sqlite.org/rescode.html). */
 const sqliteBusy = 5;
@@ -27,13 +28,13 @@ export interface OperatingSystemLock {
  * @throws DiskError when the file cannot be opened, or its file system does not support locks
  */
 export async function lockFile(path: string): Promise<OperatingSystemLock | undefined> {
-  const lock = tryLock(path);
+  const lock = await tryLock(path);
   if (lock !== undefined) return lock;
   // SQLite also reports "busy" if the file system refuses all locks (ENOLCK). No other process can hold this probe
   // file.
-  const probe = `${path}.${Buffer.from(randomFillSync(new Uint8Array(8))).toString('hex')}`;
+  const probe = probeBeside(path);
   try {
-    const free = tryLock(probe);
+    const free = await tryLock(probe);
     if (free === undefined) throw withoutLocks(path);
     free.release();
   } finally {
@@ -42,18 +43,34 @@ export async function lockFile(path: string): Promise<OperatingSystemLock | unde
   return undefined;
 }
 
-function tryLock(path: string): OperatingSystemLock | undefined {
+function probeBeside(path: string): string {
+  return `${path}.${Buffer.from(randomFillSync(new Uint8Array(8))).toString('hex')}`;
+}
+
+/** SQLite does not say why it cannot create a file. @throws the system's error if there is no space or inode for one */
+async function requireSpaceBeside(path: string): Promise<void> {
+  const probe = probeBeside(path);
+  try {
+    await fs.writeFile(probe, '');
+    await fs.rm(probe);
+  } catch (thrown) {
+    if (diskErrorCode(thrown) === 'DISK_FULL') throw thrown;
+  }
+}
+
+async function tryLock(path: string): Promise<OperatingSystemLock | undefined> {
   const { DatabaseSync } = loadSqlite();
   let database: DatabaseSync | undefined;
   try {
     database = new DatabaseSync(path);
-    // Without a journal, SQLite creates no second file.
-    database.exec('PRAGMA journal_mode = OFF; BEGIN EXCLUSIVE');
+    // A full disk may refuse a journal file. Node's defensive mode of SQLite ignores `journal_mode = OFF`.
+    database.exec('PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE');
   } catch (thrown) {
     database?.close();
     const code = resultCodeOf(thrown as Error);
     if (code === undefined) throw thrown;
     if (code === sqliteBusy) return undefined;
+    if (code === sqliteCannotOpen) await requireSpaceBeside(path);
     const reason = code === sqliteCannotOpen ? 'the file cannot be opened for writing' : (thrown as Error).message;
     const diskCode = code === sqliteFull ? 'DISK_FULL' : code === sqliteCannotOpen ? 'DISK_DENIED' : 'DISK_IO';
     throw new DiskError(diskCode, `lock ${path}: ${reason}`, { cause: thrown });

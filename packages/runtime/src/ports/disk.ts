@@ -194,8 +194,16 @@ export interface Disk {
    * @throws DiskError `DISK_LOCKED`, which names the directory and, if known, the holder
    */
   lock(path: string): Promise<DiskLock>;
-  /** Free space on the file system of `path` that an unprivileged process may use. */
+  /**
+   * Free space on the file system of `path` that an unprivileged process may use. It includes what XFS has preallocated
+   * for the files that this process writes, because XFS takes that back when it runs out of space.
+   */
   freeBytes(path: string): Promise<number>;
+  /**
+   * Makes {@link freeBytes} also include what is now preallocated for the files of other processes in a directory tree.
+   * On XFS this reads the size of every file in it. Optional.
+   */
+  trackPreallocation?(directory: string): Promise<void>;
   /** Total size of the file system of `path`. Optional. */
   totalBytes?(path: string): Promise<number>;
   /** Identifies the file system of `path` while it is mounted, following symbolic links. Optional. */

@@ -3,7 +3,7 @@ import { cp, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorCodes, errorTable } from '@streambus/kafka';
 import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
-import { mayMount, mountSmallDisk, takeAllSpace } from '@streambus-testing/harness/small-disk';
+import { mayMount, mountSmallDisk, takeAllSpace, testedFileSystem } from '@streambus-testing/harness/small-disk';
 import { expect, it, vi } from 'vitest';
 import {
   createTopic,
@@ -16,6 +16,8 @@ import {
 import { openWireConnection } from '../src/wire-connection.ts';
 
 const diskBytes = 8 * 1024 * 1024;
+/** No write to a segment is delayed on btrfs. */
+const delayingFileSystem = testedFileSystem === 'btrfs' ? 'tmpfs' : testedFileSystem;
 const batchValues = Array.from({ length: 64 }, () => 'z'.repeat(1000));
 
 it.skipIf(!mayMount)(
@@ -106,7 +108,7 @@ it.skipIf(!mayMount).each(['runs', 'is killed'])(
   'records that only the journal has reach their segments when another program takes all space and the broker %s',
   async (fate) => {
     await using directory = await makeTemporaryDirectory();
-    await using mounted = await mountSmallDisk(join(directory.path, 'disk'), 8 * diskBytes);
+    await using mounted = await mountSmallDisk(join(directory.path, 'disk'), 8 * diskBytes, delayingFileSystem);
     await using stack = new AsyncDisposableStack();
     const dataDir = join(mounted.path, 'data');
     let broker = await startBrokerProcess({ dataDir });
@@ -151,7 +153,7 @@ it.skipIf(!mayMount).each(['runs', 'is killed'])(
 
 it.skipIf(!mayMount)('a topic on another disk of the same size delays no write for the reserve', async () => {
   await using directory = await makeTemporaryDirectory();
-  await using first = await mountSmallDisk(join(directory.path, 'first'), 8 * diskBytes);
+  await using first = await mountSmallDisk(join(directory.path, 'first'), 8 * diskBytes, delayingFileSystem);
   await using second = await mountSmallDisk(join(directory.path, 'second'), 8 * diskBytes);
   await using stack = new AsyncDisposableStack();
   const dataDir = join(first.path, 'data');

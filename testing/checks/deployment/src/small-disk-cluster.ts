@@ -37,8 +37,8 @@ export async function startOnSmallDisks(diskBytes: readonly number[]) {
     run: (line: string) => runCommand(brokers.bootstrap, line),
     instanceOf: (id: number) => ({ instance: new URL(brokers.of(id).adminUrl).host }),
     freeShare(id: number): number {
-      const { bavail, blocks } = statfsSync(pathOf(id));
-      return bavail / blocks;
+      const { bavail, bsize } = statfsSync(pathOf(id));
+      return (bavail * bsize) / (diskBytes[id - 1] ?? 0);
     },
     /** Writes one record to each partition, about 300 kB in all, and resolves when all are acknowledged. */
     async write(): Promise<void> {

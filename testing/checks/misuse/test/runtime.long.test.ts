@@ -90,7 +90,7 @@ await misuse('@streambus/runtime', {
       node:createNodeDisk().writeInOrder node:createNodeDisk().isReadableByAll node:createNodeDisk().renameNew
       node:createNodeDisk().syncDirectory node:createNodeDisk().lock node:createNodeDisk().freeBytes
       node:createNodeDisk().totalBytes node:createNodeDisk().blockBytes node:createNodeDisk().removeEmptyDirectory
-      node:createNodeDisk().inodes node:createNodeDisk().deviceId
+      node:createNodeDisk().inodes node:createNodeDisk().deviceId node:createNodeDisk().trackPreallocation
       node:collectGarbage node:limitHeapGrowth node:makeRoomForBuffer node:optimizeEarly node:withInitialV8Flags`,
     [reasons.testTool]: `testing:requireEqual testing:requireError testing:requireThat testing:ConnectionRecorder
       testing:forwardProgrammingErrors testing:createMemoryTls testing:startSlowLink testing:createManualClock()

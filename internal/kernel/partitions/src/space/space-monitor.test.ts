@@ -1,7 +1,7 @@
 import { copyLimitBytes, type DiskReport, describeDisk } from '@streambus/broker-api';
 import { makeDurableDirectory, replaceFile, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { withReserve } from './reserve-disk.ts';
 import { measureSetAside } from './set-aside.ts';
 import { automaticFloorBytes, wantedReserveBytes } from './space-limits.ts';
@@ -24,6 +24,7 @@ async function setUp(diskFreeMinBytes = -1, totalBytes: number | undefined = 100
     totalBytes: async () => totalBytes,
     inodes: async () => inodes,
     setAsideSizes: () => measureSetAside(disk, '/data'),
+    trackPreallocation: vi.fn(async () => {}),
   };
   const replicas = () => [
     { topic: 'small', sizeBytes: 30 },
@@ -40,7 +41,7 @@ async function setUp(diskFreeMinBytes = -1, totalBytes: number | undefined = 100
     disk.setCapacity(disk.usedBytes + freeBytes);
     await clock.advance(1000);
   };
-  return { clock, disk, reserve, monitor, leave, inodes, guarded: withReserve(disk, '/data', reserve) };
+  return { clock, disk, reserve, monitor, leave, inodes, dataDir, guarded: withReserve(disk, '/data', reserve) };
 }
 
 describe('the floor', () => {
@@ -60,6 +61,17 @@ describe('the floor', () => {
       states.push(monitor.isFull);
     }
     expect(states).toEqual([false, true, true, false]);
+  });
+
+  it('is not held against space that is preallocated for the files of other processes', async () => {
+    const { clock, monitor, leave, dataDir } = await setUp(4 * mebibyte);
+    expect(dataDir.trackPreallocation).not.toHaveBeenCalled();
+    dataDir.trackPreallocation.mockImplementation(async () => {
+      dataDir.freeBytes = async () => 40 * mebibyte;
+    });
+    await leave(0);
+    await clock.advance(1000);
+    expect(monitor.report()).toMatchObject({ isFull: false, isLow: false });
   });
 
   it('is near below twice its value, where a copy may take only the space above it', async () => {

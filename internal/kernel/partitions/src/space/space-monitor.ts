@@ -20,8 +20,9 @@ const ampleFactor = 2;
 const recountAfterMs = 30_000;
 /** Only failed writes show a disk quota. They count for this long, so that a scrape of the metrics sees them. */
 const failureCountsMs = 60_000;
-/** The interval between measurements of the files that were moved aside, while the disk needs attention. */
-const setAsideIntervalMs = 10_000;
+/** The interval between searches of the data directory while the disk needs attention, and their share of the time. */
+const searchIntervalMs = 10_000;
+const maxSearchShare = 1 / 20;
 const nothingSetAside: SetAsideSizes = { orphanBytes: 0, damagedBytes: 0 };
 /** Without this minimum, a short burst on a roomy disk would be reported as a trend. */
 const minForecastSpanMs = 600_000;
@@ -43,6 +44,8 @@ export interface SpaceMonitorDependencies {
     totalBytes(): Promise<number | undefined>;
     inodes(): Promise<{ readonly free: number; readonly total: number } | undefined>;
     setAsideSizes(): Promise<SetAsideSizes>;
+    /** Lets `freeBytes` include what is preallocated for the files of earlier and other broker processes. */
+    trackPreallocation(): Promise<void>;
   };
   readonly reserve: Pick<
     SpaceReserve,
@@ -82,7 +85,7 @@ export class SpaceMonitor {
   /** Until this time, the floor or the lack of inodes explains a failed write. */
   #explainedUntilMs = Number.NEGATIVE_INFINITY;
   #setAside = nothingSetAside;
-  #setAsideDueMs = Number.NEGATIVE_INFINITY;
+  #searchDueMs = Number.NEGATIVE_INFINITY;
   /** Bytes that may be written before the next measurement. */
   #creditBytes = Number.POSITIVE_INFINITY;
   #measuring: Promise<void> | undefined;
@@ -216,7 +219,7 @@ export class SpaceMonitor {
       ]);
       if (totalBytes === 0 || this.#isStopped) return;
       this.#assess({ freeBytes, totalBytes, freeInodes: inodes?.free ?? 0, totalInodes: inodes?.total ?? 0 });
-      this.#measureSetAside().catch(reportIfProgrammingError);
+      this.#searchFiles().catch(reportIfProgrammingError);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       logger.debug({ err: thrown }, 'cannot read the free space of the data directory');
@@ -224,15 +227,18 @@ export class SpaceMonitor {
   }
 
   /** This reads the directory of every topic, so a disk with enough space is spared. */
-  async #measureSetAside(): Promise<void> {
+  async #searchFiles(): Promise<void> {
     const { dataDir, clock } = this.#dependencies;
     const report = this.report();
     if (report === undefined || !needsAttention(report)) {
       this.#setAside = nothingSetAside;
-    } else if (clock.monotonicMs() >= this.#setAsideDueMs) {
-      this.#setAsideDueMs = Number.POSITIVE_INFINITY;
+    } else if (clock.monotonicMs() >= this.#searchDueMs) {
+      this.#searchDueMs = Number.POSITIVE_INFINITY;
+      const startedMs = clock.monotonicMs();
       this.#setAside = await dataDir.setAsideSizes();
-      this.#setAsideDueMs = clock.monotonicMs() + setAsideIntervalMs;
+      await dataDir.trackPreallocation().catch(reportIfProgrammingError);
+      const nowMs = clock.monotonicMs();
+      this.#searchDueMs = nowMs + Math.max(searchIntervalMs, (nowMs - startedMs) / maxSearchShare);
     }
   }
 

@@ -37,6 +37,7 @@ export async function checkDisk(
   const where = isNew ? `${dataDir} will be created in ${directory}` : dataDir;
   try {
     const speed = await measure(`${directory}/streambus-doctor-${randomUuid(nodeRandom)}`, disk, clock);
+    if (!isNew) await disk.trackPreallocation?.(dataDir);
     return [
       await checkContents(dataDir, where, disk),
       ...(await checkJournal(dataDir, disk)),

@@ -48,6 +48,15 @@ it('says what is wrong with a directory', async () => {
   expect(await found('DISK_IO')).toBe('/data, but a test failed: open /data/x: failed');
 });
 
+it("counts what is preallocated for a broker's files as free, and searches no other directory", async () => {
+  const memory = createMemoryDisk({ directories: ['/data'], capacityBytes: 90_000_000 });
+  const disk = Object.assign(memory, { trackPreallocation: async () => memory.setCapacity(900_000_000) });
+  const check = async (dataDir: string) =>
+    summary(await checkDisk({ dataDir, diskFreeWarningPercent: 10 }, facts, { disk, clock: nodeClock }));
+  expect(await check('/new')).toContain('disk space: problem');
+  expect(await check('/data')).toContain('disk space: ok');
+});
+
 it('warns of a link in place of the journal', async () => {
   const disk = createMemoryDisk({ directories: ['/data/journal'] });
   const config = { dataDir: '/data', diskFreeWarningPercent: 10 };
