@@ -15,7 +15,7 @@ missing=()
 declare -A debian=(
   [buildah]=buildah [chromium]=chromium [curl]=curl [fish]=fish [go]=golang-go [ip]=iproute2 [jq]=jq [kcat]=kcat [keytool]=default-jdk-headless
   [librdkafka]=librdkafka-dev [mvn]=maven [openssl]=openssl [pgbouncer]=pgbouncer [postgresql]=postgresql [prometheus]=prometheus [promtool]=prometheus
-  [python3]='python3 python3-venv' [redis-server]=redis-server [script]=bsdutils [wine]='wine wine64' [zsh]=zsh
+  [python3]='python3 python3-venv' [redis-server]=redis-server [script]=bsdutils [systemd]=systemd [wine]='wine wine64' [zsh]=zsh
   [mkfs.btrfs]=btrfs-progs [mkfs.ext4]=e2fsprogs [mkfs.xfs]=xfsprogs
 )
 
@@ -35,6 +35,7 @@ has() {
     pgbouncer) command -v pgbouncer || [ -x /usr/sbin/pgbouncer ] ;;
     postgresql) compgen -G '/usr/lib/postgresql/*/bin/initdb' || command -v initdb ;;
     root) unshare --net --mount mount -t tmpfs none "$scratch" ;;
+    systemd) [ -x /lib/systemd/systemd ] ;;
     user-namespaces) unshare --user --map-root-user --net --pid --fork true ;;
     *) command -v "$1" ;;
   esac >/dev/null 2>&1

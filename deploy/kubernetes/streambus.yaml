@@ -1,4 +1,6 @@
-# Three brokers with TLS and a volume each. docs/guides/kubernetes.md describes the secret, the image and upgrades.
+# Generated from deploy/helm/streambus: see deploy/README.md.
+# Checksum: bf87944b860097cb
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -21,10 +23,18 @@ metadata:
   name: streambus
   labels: { app: streambus }
 spec:
-  # Nodes are drained one broker at a time.
   maxUnavailable: 1
   selector:
     matchLabels: { app: streambus }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: streambus-membership
+  labels: { app: streambus }
+data:
+  # Not in the pod template: it is changed while a broker is down, when a rolling update would stop a second one.
+  joinBroker: ""
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -34,62 +44,89 @@ metadata:
 spec:
   serviceName: streambus
   replicas: 3
+  # No broker is ready before it has found a majority.
   podManagementPolicy: Parallel
   minReadySeconds: 10
   selector:
     matchLabels: { app: streambus }
   template:
     metadata:
-      labels: { app: streambus }
+      labels:
+        app: streambus
     spec:
       # The longest that preStop can take, plus shutdown.timeout.ms.
       terminationGracePeriodSeconds: 150
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: { type: RuntimeDefault }
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          # DoNotSchedule leaves a broker pending rather than placing two on one node.
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: { app: streambus }
       containers:
         - name: broker
           image: registry.example/streambus
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
           command: ["sh", "-c"]
           args:
             - |
+              set -e
               id="${HOSTNAME##*-}"
-              # The first three form the cluster; the others join it.
-              if [ "$id" -lt 3 ]; then
+              certified() {
+                node --eval '
+                  const pem = fs.readFileSync("/etc/streambus/broker.pem");
+                  const { X509Certificate } = require("node:crypto");
+                  const certificate = new X509Certificate(pem), host = process.argv[1];
+                  process.exitCode = (net.isIP(host) ? certificate.checkIP(host) : certificate.checkHost(host)) ? 0 : 1;
+                ' "$1"
+              }
+              if [ "$JOIN_BROKER" = "$id" ] && [ ! -e /var/lib/streambus/broker.json ]; then
+                echo "error: joinBroker is $id, but this volume has no cluster; restore one, or name a broker that has its data" >&2
+                exit 1
+              fi
+              # The first three found the cluster, unless it exists already; the others join it.
+              if [ -n "$JOIN_BROKER" ] && [ "$JOIN_BROKER" != "$id" ]; then
+                set -- --join "streambus-$JOIN_BROKER.streambus:9093"
+              elif [ "$id" -lt 3 ]; then
                 set -- --peers 0@streambus-0.streambus:9093,1@streambus-1.streambus:9093,2@streambus-2.streambus:9093
               else
                 set -- --join streambus-0.streambus:9093
               fi
-              exec streambus start --node-id "$id" "$@" \
-                --listeners SSL://0.0.0.0:9092 --advertised-listeners "SSL://$HOSTNAME.streambus:9092" \
+              # Clients would reject a name that the certificate lacks, also those that work with the short name.
+              if certified "$HOSTNAME.streambus.$POD_NAMESPACE.svc"; then
+                set -- "$@" --advertised-listeners "SSL://$HOSTNAME.streambus.$POD_NAMESPACE.svc:9092"
+              else
+                echo "warning: the certificate lacks *.streambus.$POD_NAMESPACE.svc, so clients of other namespaces cannot connect; add it, and restart the pods" >&2
+                set -- "$@" --advertised-listeners "SSL://$HOSTNAME.streambus:9092"
+              fi
+              exec streambus start --node-id "$id" "$@" --listeners SSL://0.0.0.0:9092 \
                 --peer-listen 0.0.0.0:9093 --peer-advertise "$HOSTNAME.streambus:9093" --admin-listen 0.0.0.0:9644
           env:
+            - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
+            - { name: JOIN_BROKER, valueFrom: { configMapKeyRef: { name: streambus-membership, key: joinBroker } } }
             - { name: STREAMBUS_DATA_DIR, value: /var/lib/streambus }
             - { name: STREAMBUS_SSL_KEYSTORE_LOCATION, value: /etc/streambus/broker.pem }
             - { name: STREAMBUS_SSL_TRUSTSTORE_LOCATION, value: /etc/streambus/authority.pem }
-            - { name: STREAMBUS_SSL_CLIENT_AUTH, value: required }
-            - { name: STREAMBUS_PEER_TLS, value: required }
             - { name: STREAMBUS_ADMIN_TLS, value: "true" }
-            - { name: STREAMBUS_AUTHORIZER_CLASS_NAME, value: StandardAuthorizer }
-            - { name: STREAMBUS_SUPER_USERS, value: "User:CN=admin" }
+            - { name: STREAMBUS_AUTHORIZER_CLASS_NAME, value: "StandardAuthorizer" }
             - { name: STREAMBUS_DEFAULT_REPLICATION_FACTOR, value: "3" }
             - { name: STREAMBUS_MIN_INSYNC_REPLICAS, value: "2" }
-            # An upgrade can be rolled back until "streambus cluster upgrade finalize".
+            - { name: STREAMBUS_PEER_TLS, value: "required" }
+            - { name: STREAMBUS_SSL_CLIENT_AUTH, value: "required" }
+            - { name: STREAMBUS_SUPER_USERS, value: "User:CN=admin" }
             - { name: STREAMBUS_UPGRADE_AUTO_FINALIZE, value: "false" }
-            # For preStop.
             - { name: NODE_EXTRA_CA_CERTS, value: /etc/streambus/authority.pem }
           ports:
             - { name: kafka, containerPort: 9092 }
@@ -105,25 +142,30 @@ spec:
           lifecycle:
             preStop:
               exec:
-                # Stops when all replicas are in sync, so that an update never has two brokers behind. After two minutes
+                # Stops when all replicas are in sync, so that an update never has two brokers behind. At the deadline
                 # it stops anyway: the update may be what repairs the cluster.
                 command:
                   - node
                   - --input-type=module
                   - --eval
                   - |
-                    const url = `https://${process.env.HOSTNAME}.streambus:9644/health/cluster`;
-                    const isDown = (error) => error.cause?.code === 'ECONNREFUSED';
-                    const mayStop = () => fetch(url).then(({ ok }) => ok, isDown);
-                    const end = Date.now() + 120_000;
+                    import { readFileSync } from 'node:fs';
+                    import { get } from 'node:https';
+                    // The broker is in this pod, so any name in its certificate will do.
+                    const options = { family: 4, ca: readFileSync('/etc/streambus/authority.pem'), checkServerIdentity: () => undefined };
+                    const mayStop = () => new Promise((resolve) => {
+                      get('https://localhost:9644/health/cluster', { ...options, signal: AbortSignal.timeout(5000) })
+                        .on('response', (response) => resolve(response.resume().statusCode === 200))
+                        .on('error', ({ code }) => resolve(code === 'ECONNREFUSED'));
+                    });
+                    const end = Date.now() + 120 * 1000;
                     while (Date.now() < end && !(await mayStop())) await new Promise((next) => setTimeout(next, 1000));
           resources:
-            requests: { cpu: "1", memory: 4Gi }
-            limits: { memory: 4Gi }
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ALL] }
+            limits:
+              memory: 4Gi
+            requests:
+              cpu: "1"
+              memory: 4Gi
           volumeMounts:
             - { name: data, mountPath: /var/lib/streambus }
             - { name: tls, mountPath: /etc/streambus, readOnly: true }
@@ -131,12 +173,8 @@ spec:
       volumes:
         - name: tls
           secret:
-            secretName: streambus-tls
+            secretName: "streambus-tls"
             defaultMode: 0440
-            # For a secret of cert-manager:
-            # items:
-            #   - { key: tls-combined.pem, path: broker.pem }
-            #   - { key: ca.crt, path: authority.pem }
         - name: tmp
           emptyDir: {}
   volumeClaimTemplates:

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { freePort } from '@streambus-testing/harness';
 import { type Translation, translate } from './translation.ts';
+import { type Started, watchProcess } from './watch-process.ts';
 
 const program = fileURLToPath(new URL('../programs/streambus.ts', import.meta.url));
 
@@ -17,15 +18,6 @@ interface Container {
   readonly mounts: Readonly<Record<string, string>>;
   /** Ports of the machine that lead to it, such as `localhost:9092` to `broker-1:9094`. */
   readonly published?: Readonly<Record<string, string>>;
-}
-
-/** A command of a container that runs. */
-export interface Started extends AsyncDisposable {
-  /** Resolves when it has written such a line to stdout. @throws Error with everything that it wrote, if it ends before */
-  line(pattern: RegExp): Promise<string>;
-  /** Resolves with its exit code and all that it has written. */
-  readonly ended: Promise<{ readonly code: number | null; readonly output: string }>;
-  stop(): Promise<unknown>;
 }
 
 /**
@@ -96,36 +88,7 @@ export class LocalContainers {
         stdio: ['ignore', 'pipe', 'pipe'],
       },
     );
-    let output = '';
-    const listeners = new Set<() => void>();
-    for (const stream of [child.stdout, child.stderr]) {
-      stream.setEncoding('utf8').on('data', (text: string) => {
-        output += text;
-        for (const listener of listeners) listener();
-      });
-    }
-    const ended = new Promise<{ readonly code: number | null; readonly output: string }>((resolve, reject) => {
-      child.once('error', reject).once('close', (code) => resolve({ code, output }));
-    });
-    const end = (signal: NodeJS.Signals): Promise<unknown> => {
-      child.kill(signal);
-      return ended;
-    };
-    return {
-      ended,
-      line: (pattern) =>
-        new Promise((resolve, reject) => {
-          const look = (): void => {
-            const found = pattern.exec(output)?.[0];
-            if (found !== undefined) resolve(found);
-          };
-          listeners.add(look);
-          look();
-          void ended.then(({ code }) => reject(new Error(`ended with ${code} before ${pattern}:\n${output}`)));
-        }),
-      stop: () => end('SIGTERM'),
-      [Symbol.asyncDispose]: async () => void (await end('SIGKILL')),
-    };
+    return watchProcess(child);
   }
 
   #translations({
@@ -140,10 +103,8 @@ export class LocalContainers {
       const own: Translation[] = [
         [`0.0.0.0:${inner}`, `127.0.0.1:${port}`],
         [`localhost:${inner}`, here],
-        // A script asks for its own name.
-        [`\${process.env.HOSTNAME}.streambus:${inner}`, here],
       ];
-      return [[`${of}.streambus:${inner}`, here], [name, here], ...(of === host ? own : [])];
+      return [[name, here], ...(of === host ? own : [])];
     });
     return [...outer, ...addresses.flat(), ...Object.entries(mounts)];
   }

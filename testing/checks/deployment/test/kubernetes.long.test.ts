@@ -1,95 +1,217 @@
 import { once } from 'node:events';
-import { mkdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
 import { join } from 'node:path';
-import { makeTemporaryDirectory } from '@streambus-testing/harness';
-import { expect, it } from 'vitest';
-import { documentsOf, LocalContainers, readRepositoryFile } from '../src/index.ts';
+import { hasProgram, makeTemporaryDirectory } from '@streambus-testing/harness';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { documentsOf, LocalContainers } from '../src/index.ts';
+import { commandWith, earlierManifest, render, valuesWith } from '../src/kubernetes/chart.ts';
+import { LocalKubernetes, type Pod } from '../src/kubernetes/local-kubernetes.ts';
+import { oneOf } from '../src/kubernetes/objects.ts';
+import { canRunPods } from '../src/kubernetes/pod-network.ts';
 
-interface Container {
-  readonly command: readonly string[];
-  readonly args: readonly [script: string];
-  readonly env: readonly { readonly name: string; readonly value: string }[];
-}
+const manifest = documentsOf('deploy/kubernetes/streambus.yaml');
+const adminPod = oneOf(documentsOf('deploy/kubernetes/admin.yaml'), 'Pod');
+const eventually = <T>(attempt: () => Promise<T>) => vi.waitFor(attempt, { timeout: 90_000, interval: 2000 });
+const linesOf = (text: string) => text.trim().split('\n');
+const createOrders = `streambus topics create orders --partitions 3
+  streambus acls add CN=billing --allow read,write --topic orders`;
 
-interface StatefulSet {
-  readonly kind: 'StatefulSet';
-  readonly spec: {
-    readonly replicas: number;
-    readonly template: { readonly spec: { readonly containers: readonly [Container & Stoppable] } };
-  };
-}
+async function setUp() {
+  const stack = new AsyncDisposableStack();
+  onTestFinished(() => stack.disposeAsync());
+  const { path } = stack.use(await makeTemporaryDirectory());
+  const cluster = stack.use(new LocalKubernetes(path));
+  const laptop = await LocalContainers.create(path, []);
+  const sent: string[] = [];
 
-interface Stoppable {
-  readonly lifecycle: { readonly preStop: { readonly exec: { readonly command: readonly string[] } } };
-}
-
-const { spec } = documentsOf('deploy/kubernetes/streambus.yaml').find(
-  (document): document is StatefulSet => (document as StatefulSet).kind === 'StatefulSet',
-) as StatefulSet;
-const [broker] = spec.template.spec.containers;
-const [adminPod] = documentsOf('deploy/kubernetes/admin.yaml') as readonly [
-  { readonly spec: { readonly containers: readonly [Container] } },
-];
-const [admin] = adminPod.spec.containers;
-
-const environmentOf = ({ env }: Container) => Object.fromEntries(env.map(({ name, value }) => [name, value]));
-
-it('the pods of deploy/kubernetes become a cluster, which another one can join', async () => {
-  await using temporary = await makeTemporaryDirectory();
-  const directory = temporary.path;
-  // One more than at first, for when `replicas` is raised.
-  const hosts = Array.from({ length: spec.replicas + 1 }, (_, id) => `streambus-${id}`);
-  const containers = await LocalContainers.create(
-    directory,
-    hosts.flatMap((host) => [9092, 9093, 9644].map((port) => `${host}:${port}`)),
-  );
-  const create =
-    /^streambus certs create(?:.*\\\n)*.*$/m.exec(readRepositoryFile('docs/guides/kubernetes.md'))?.[0] ?? '';
-  const created = await containers.start({ host: 'laptop', command: ['sh', '-c', create], mounts: {} }).ended;
-  expect(created).toMatchObject({ code: 0 });
-
-  const certificates = join(directory, 'streambus-certs');
-  const podOf = async (host: string) => {
-    const data = join(directory, host);
-    await mkdir(data, { recursive: true });
-    return {
-      host,
-      environment: environmentOf(broker),
-      mounts: { '/etc/streambus': join(certificates, 'broker-0'), '/var/lib/streambus': data },
-    };
-  };
-  const start = async (host: string) =>
-    containers.start({ ...(await podOf(host)), command: [...broker.command, ...broker.args] });
-
-  await using first = await start('streambus-0');
-  await using second = await start('streambus-1');
-  await using third = await start('streambus-2');
-  for (const each of [first, second, third]) await each.line(/^streambus ready .*/m);
-
-  /** Runs a command in the pod for that, which otherwise waits for one. */
-  const streambus = async (line: string): Promise<string> => {
-    const command = `exec streambus ${line} --bootstrap ${containers.addressOf('streambus-0:9092')}`;
-    const { code, output } = await containers.start({
-      host: 'streambus-admin',
-      command: [...admin.command, admin.args[0].replace('exec sleep infinity', command)],
-      environment: environmentOf(admin),
-      mounts: {
-        '/etc/streambus': join(certificates, 'admin'),
-        '/tmp/client.properties': join(directory, 'client.properties'),
-      },
-    }).ended;
+  /** Runs a `streambus certs` command, and updates the secrets. */
+  async function certify(line: string): Promise<void> {
+    const { code, output } = await laptop.start({ host: 'laptop', command: ['sh', '-c', line], mounts: {} }).ended;
     expect(code, output).toBe(0);
-    return output;
-  };
-  await streambus('topics create orders');
+    const secrets = { 'streambus-tls': 'broker-0', 'streambus-admin': 'admin', 'billing-tls': 'billing' };
+    for (const [name, from] of Object.entries(secrets))
+      await cluster.setSecret(name, join(path, 'streambus-certs', from));
+  }
 
-  const preStop = { ...(await podOf('streambus-0')), command: broker.lifecycle.preStop.exec.command };
-  expect(await containers.start(preStop).ended).toEqual({ code: 0, output: '' });
+  /** The pod of admin.yaml, or with another secret that of an application. */
+  async function client(namespace: string, bootstrap?: string, secretName = 'billing-tls'): Promise<Pod> {
+    const volumes = [{ name: 'tls', secret: { secretName } }, { name: 'tmp' }];
+    const pod = await cluster.createPod(
+      `${namespace}-${secretName}`,
+      { spec: { ...adminPod.spec, volumes } },
+      namespace,
+    );
+    pod.start();
+    await eventually(() => pod.exec('test -s /tmp/client.properties'));
+    if (bootstrap !== undefined) await pod.exec(`sed -i '/^bootstrap/s/=.*/=${bootstrap}/' /tmp/client.properties`);
+    return pod;
+  }
 
-  await using added = await start('streambus-3');
-  await added.line(/^streambus ready .*/m);
-  expect(await streambus('cluster status')).toContain(containers.addressOf('streambus-3:9092'));
+  /** Writes records with enough keys for all partitions. */
+  async function produce(pod: Pod): Promise<void> {
+    const values = Array.from({ length: 30 }, (_, key) => `keyed-${sent.length + key}`);
+    const lines = values.map((value, key) => `${key}:${value}`).join('\n');
+    await pod.exec(`echo '${lines}' | streambus produce orders --key-separator :`);
+    sent.push(...values);
+  }
+
+  async function expectAllRecords(pod: Pod, options = ''): Promise<void> {
+    const output = await pod.exec(
+      `streambus consume orders --from-beginning --exit-on-end ${options} > /tmp/read 2> /tmp/log || cat /tmp/log; cat /tmp/read`,
+    );
+    expect(linesOf(output).toSorted()).toEqual(sent.toSorted());
+  }
+
+  /** Replaces the pods under one running producer. New producers succeed while each is down. @returns the old pods' logs */
+  async function roll(pod: Pod): Promise<readonly string[]> {
+    await pod.exec('touch /tmp/running');
+    const source = `while [ -e /tmp/running ]; do i=$((i + 1)); echo stream-${sent.length}-$i; sleep 0.3; done`;
+    const producer = pod.start(['bash', '-c', `exec streambus produce orders < <(${source} | tee /tmp/sent)`]);
+    await eventually(() => pod.exec('test -s /tmp/sent'));
+    const logs: string[] = [];
+    for (const id of [2, 1, 0]) {
+      logs.push(await cluster.stop(id));
+      await produce(pod);
+      await cluster.reconcile();
+    }
+    await pod.exec('rm /tmp/running');
+    const { code, output } = await producer.ended;
+    expect(code, output).toBe(0);
+    sent.push(...linesOf(await pod.exec('cat /tmp/sent')));
+    return logs;
+  }
+
+  /** Installs the chart with the guide's certificates, and writes records from another namespace. */
+  async function install(values: object) {
+    await certify(commandWith('certs create').replace('streambus-broker', '$&,*.kafka.example'));
+    const objects = await render(values);
+    await cluster.apply(objects);
+    await cluster.reconcile();
+    const admin = await cluster.createPod('admin', oneOf(objects, 'Deployment').spec.template);
+    await admin.exec(createOrders);
+    const shop = await client('shop', 'streambus.brokers.svc:9092');
+    await produce(shop);
+    return { admin, shop, upgrade: async (more: object) => cluster.apply(await render({ ...values, ...more })) };
+  }
+
+  return { cluster, certify, client, produce, expectAllRecords, roll, install };
+}
+
+const timeout = 600_000;
+const replicate = 'streambus cluster reassign --replicas 3 --spread --wait';
+
+describe.skipIf(!canRunPods())('the plain manifest (needs root, ip and curl)', { timeout }, () => {
+  it('replaces that of 0.3.0 without downtime, and serves other namespaces once the certificate allows it', async () => {
+    const { cluster, certify, client, produce, expectAllRecords, roll } = await setUp();
+    const names = 'streambus,streambus-0.streambus,streambus-1.streambus,streambus-2.streambus,streambus-broker';
+    await certify(`streambus certs create --client billing --broker 0=${names}`);
+    await cluster.apply(documentsOf(earlierManifest));
+    await cluster.reconcile();
+    await (await client('brokers', undefined, 'streambus-admin')).exec(createOrders);
+    const near = await client('brokers');
+
+    await cluster.apply(manifest);
+    await roll(near);
+    await certify(commandWith('certs add --replace'));
+    for (const log of await roll(near)) expect(log).toContain('the certificate lacks *.streambus.brokers.svc');
+
+    const shop = await client('shop', 'streambus.brokers.svc:9092');
+    await expect(shop.exec('getent hosts streambus-0.streambus')).rejects.toThrow('exited with 2');
+    await produce(shop);
+    await expectAllRecords(shop);
+  });
+});
+
+describe.skipIf(!canRunPods() || !hasProgram('helm'))('the chart (needs root, ip, curl and helm)', { timeout }, () => {
+  it('serves another namespace through a rolling restart, then external clients, and scales', async () => {
+    const { cluster, expectAllRecords, roll, install } = await setUp();
+    const { admin, shop, upgrade } = await install(valuesWith('image'));
+    const external = valuesWith('broker-{id}');
+    await upgrade(external);
+    for (const log of await roll(shop)) expect(log).not.toContain('the certificate lacks');
+
+    const password = 'umask 077; echo a-password-for-tests > /tmp/password';
+    await admin.exec(`${password}; streambus users add ann --new-password-file /tmp/password
+      streambus acls add ann --allow read --topic orders`);
+    const { spec } = shop.template;
+    const outside = await cluster.createPod(
+      'outside',
+      { spec: { ...spec, containers: [{ ...spec.containers[0], env: [] }] } },
+      null,
+    );
+    await outside.exec(password);
+    const credentials = '--tls-ca /etc/streambus/authority.pem --user ann --password-file /tmp/password';
+    await expectAllRecords(outside, `--bootstrap broker-0.kafka.example:9094 ${credentials}`);
+
+    await upgrade({ ...external, ...valuesWith('replicas') });
+    await cluster.reconcile();
+    expect(await admin.exec('streambus cluster status')).toContain('streambus-3.streambus.brokers.svc:9092');
+    await admin.exec('streambus cluster remove 3 --move');
+    await cluster.lose(3);
+    await expectAllRecords(shop);
+  });
+
+  it('restores a backup after the loss of all volumes', async () => {
+    const { cluster, produce, expectAllRecords, install } = await setUp();
+    await cluster.createClaim('backups');
+    const { admin, shop, upgrade } = await install({
+      ...valuesWith('claimName'),
+      config: { 'backup.max.delay.ms': 1000 },
+    });
+    const writtenMs = Date.now();
+    await eventually(async () => {
+      const status = await admin.exec('streambus backup status');
+      expect(Date.parse(/complete until (\S+Z)/.exec(status)?.[1] ?? '')).toBeGreaterThan(writtenMs);
+    });
+    const restore = { stopped: true, joinBroker: 0, job: { command: 'restore' } };
+    await cluster.kill(0, 1, 2);
+    await upgrade(restore);
+    expect(await cluster.runJob()).toEqual({ code: 1, output: expect.stringContaining('is not empty') });
+
+    await cluster.lose(0, 1, 2);
+    await expect(cluster.startBroker(0)).rejects.toThrow('this volume has no cluster');
+    await cluster.lose(0);
+    await upgrade(restore);
+    const { code, output } = await cluster.runJob();
+    expect(code, output).toBe(0);
+    await upgrade({ joinBroker: 0 });
+    await cluster.reconcile();
+    await admin.exec(replicate);
+    await cluster.stop(0);
+    await produce(shop);
+    await cluster.reconcile();
+    await expectAllRecords(shop);
+    await eventually(() => admin.exec('streambus backup status'));
+  });
+
+  it('replaces one volume, and recovers from the loss of two', async () => {
+    const { cluster, produce, expectAllRecords, install } = await setUp();
+    const { admin, shop, upgrade } = await install({});
+    await upgrade(valuesWith('joinBroker'));
+    await cluster.lose(0);
+    await expect(cluster.startBroker(0)).rejects.toThrow('cluster replace 0');
+    await eventually(() => admin.exec('streambus cluster replace 0'));
+    await cluster.kill(0);
+    await cluster.reconcile();
+    await produce(shop);
+    await eventually(() => admin.exec('streambus cluster status --check'));
+
+    await cluster.kill(0, 1, 2);
+    await cluster.lose(0, 1);
+    await upgrade(valuesWith('recover'));
+    expect(await cluster.runJob()).toEqual({ code: 1, output: expect.stringContaining('nothing was changed') });
+    await upgrade({ ...valuesWith('recover'), job: { command: 'recover', acceptLoss: true } });
+    const { code, output } = await cluster.runJob();
+    expect(code, output).toBe(0);
+    await upgrade({ joinBroker: 2 });
+    await cluster.reconcile();
+    await admin.exec(replicate);
+    await cluster.stop(2);
+    await produce(shop);
+    await cluster.reconcile();
+    await expectAllRecords(shop);
+  });
 });
 
 it('a pod waits until the cluster is healthy before it stops, unless its broker is down', async () => {
@@ -108,11 +230,11 @@ it('a pod waits until the cluster is healthy before it stops, unless its broker 
   const [, port] = containers.addressOf('streambus-0:9644').split(':');
   server.listen(Number(port), '127.0.0.1');
   await once(server, 'listening');
-  const { exec } = broker.lifecycle.preStop;
-  const pod = { host: 'streambus-0', environment: environmentOf(broker), mounts: { '/etc/streambus': directory } };
-  expect(await containers.start({ ...pod, command: exec.command }).ended).toEqual({ code: 0, output: '' });
+  const hook = oneOf(manifest, 'StatefulSet').spec.template.spec.containers[0].lifecycle?.preStop.exec.command ?? [];
+  const pod = { host: 'streambus-0', mounts: { '/etc/streambus': directory } };
+  expect(await containers.start({ ...pod, command: hook }).ended).toEqual({ code: 0, output: '' });
   expect(responses).toEqual([]);
   server.closeAllConnections();
   server.close();
-  expect(await containers.start({ ...pod, command: exec.command }).ended).toEqual({ code: 0, output: '' });
+  expect(await containers.start({ ...pod, command: hook }).ended).toEqual({ code: 0, output: '' });
 });

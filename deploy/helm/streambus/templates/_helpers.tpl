@@ -1,0 +1,85 @@
+{{- define "streambus.tlsSecret" -}}
+{{ .Values.tls.secretName | default (print .Release.Name "-tls") | quote }}
+{{- end }}
+
+{{- define "streambus.adminSecret" -}}
+{{ .Values.admin.secretName | default (print .Release.Name "-admin") | quote }}
+{{- end }}
+
+{{/* Empty for the namespace's default account, which may carry a running cluster's pull secrets or IAM role. */}}
+{{- define "streambus.serviceAccount" -}}
+{{- if .Values.serviceAccount.name }}{{ .Values.serviceAccount.name }}
+{{- else if or .Values.zones.enabled .Values.serviceAccount.annotations }}{{ .Release.Name }}
+{{- end }}
+{{- end }}
+
+{{/* A string, because a template takes the number 0 for false. */}}
+{{- define "streambus.joinBroker" -}}
+{{- if not (kindIs "invalid" .Values.joinBroker) }}{{ int .Values.joinBroker }}{{ end }}
+{{- end }}
+
+{{- define "streambus.claimSpec" -}}
+accessModes: [ReadWriteOnce]
+{{- if kindIs "string" .Values.storage.className }}
+storageClassName: {{ quote .Values.storage.className }}
+{{- end }}
+resources:
+  requests:
+    storage: {{ .Values.storage.size }}
+{{- end }}
+
+{{/* The rest is shared by the brokers, the job and the admin pod, which all need access to the backup. */}}
+{{- define "streambus.pod" -}}
+automountServiceAccountToken: false
+enableServiceLinks: false
+securityContext: {{- toYaml .Values.podSecurityContext | nindent 2 }}
+{{- with include "streambus.serviceAccount" . }}
+serviceAccountName: {{ quote . }}
+{{- end }}
+{{- with .Values.imagePullSecrets }}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ quote . }}
+  {{- end }}
+{{- end }}
+{{- with .Values.nodeSelector }}
+nodeSelector: {{ toJson . }}
+{{- end }}
+{{- with .Values.tolerations }}
+tolerations: {{ toJson . }}
+{{- end }}
+{{- end }}
+
+{{- define "streambus.container" -}}
+image: {{ .Values.image | toYaml }}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: { drop: [ALL] }
+{{- with .Values.backup.secretName }}
+envFrom:
+  - secretRef: { name: {{ quote . }} }
+{{- end }}
+{{- end }}
+
+{{- define "streambus.mounts" -}}
+- { name: tmp, mountPath: /tmp }
+{{- if .Values.backup.claimName }}
+- { name: backup, mountPath: /mnt/backup }
+{{- end }}
+{{- range .Values.extraVolumeMounts }}
+- {{ toJson . }}
+{{- end }}
+{{- end }}
+
+{{- define "streambus.volumes" -}}
+- name: tmp
+  emptyDir: {}
+{{- with .Values.backup.claimName }}
+- name: backup
+  persistentVolumeClaim: { claimName: {{ quote . }} }
+{{- end }}
+{{- range .Values.extraVolumes }}
+- {{ toJson . }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,81 @@
+{{/*
+Starts a broker. It does not depend on replicas or joinBroker, so changing those restarts no pod.
+Peer addresses have no namespace and must never change, because the cluster id is derived from them.
+*/}}
+{{- define "streambus.start" -}}
+{{- $name := .Release.Name }}
+{{- $listener := "" }}
+{{- $advertised := "" -}}
+set -e
+id="${HOSTNAME##*-}"
+certified() {
+  node --eval '
+    const pem = fs.readFileSync("/etc/streambus/broker.pem");
+    const { X509Certificate } = require("node:crypto");
+    const certificate = new X509Certificate(pem), host = process.argv[1];
+    process.exitCode = (net.isIP(host) ? certificate.checkIP(host) : certificate.checkHost(host)) ? 0 : 1;
+  ' "$1"
+}
+if [ "$JOIN_BROKER" = "$id" ] && [ ! -e /var/lib/streambus/broker.json ]; then
+  echo "error: joinBroker is $id, but this volume has no cluster; restore one, or name a broker that has its data" >&2
+  exit 1
+fi
+# The first three found the cluster, unless it exists already; the others join it.
+if [ -n "$JOIN_BROKER" ] && [ "$JOIN_BROKER" != "$id" ]; then
+  set -- --join "{{ $name }}-$JOIN_BROKER.{{ $name }}:9093"
+elif [ "$id" -lt 3 ]; then
+  set -- --peers 0@{{ $name }}-0.{{ $name }}:9093,1@{{ $name }}-1.{{ $name }}:9093,2@{{ $name }}-2.{{ $name }}:9093
+else
+  set -- --join {{ $name }}-0.{{ $name }}:9093
+fi
+{{- if .Values.zones.enabled }}
+read -r zone < /tmp/zone
+set -- "$@" --broker-rack "$zone"
+{{- end }}
+{{- with .Values.external }}
+{{- if .enabled }}
+{{- $listener = ",EXTERNAL://0.0.0.0:9094" }}
+{{- $advertised = print ",EXTERNAL://$external:" (eq .type "NodePort" | ternary (printf "$((%d + id))" (int .firstNodePort)) "9094") }}
+external="{{ replace "{id}" "${id}" .host }}"
+certified "$external" || echo "warning: the certificate lacks $external, so external clients will reject it" >&2
+set -- "$@" --listener-security-protocol-map SSL:SSL,EXTERNAL:{{ .protocol }}
+{{- end }}
+{{- end }}
+# Clients would reject a name that the certificate lacks, also those that work with the short name.
+if certified "$HOSTNAME.{{ $name }}.$POD_NAMESPACE.svc"; then
+  set -- "$@" --advertised-listeners "SSL://$HOSTNAME.{{ $name }}.$POD_NAMESPACE.svc:9092{{ $advertised }}"
+else
+  echo "warning: the certificate lacks *.{{ $name }}.$POD_NAMESPACE.svc, so clients of other namespaces cannot connect; add it, and restart the pods" >&2
+  set -- "$@" --advertised-listeners "SSL://$HOSTNAME.{{ $name }}:9092{{ $advertised }}"
+fi
+exec streambus start --node-id "$id" "$@" --listeners SSL://0.0.0.0:9092{{ $listener }} \
+  --peer-listen 0.0.0.0:9093 --peer-advertise "$HOSTNAME.{{ $name }}:9093" --admin-listen 0.0.0.0:9644
+{{- end }}
+
+{{- define "streambus.preStop" -}}
+import { readFileSync } from 'node:fs';
+import { get } from 'node:https';
+// The broker is in this pod, so any name in its certificate will do.
+const options = { family: 4, ca: readFileSync('/etc/streambus/authority.pem'), checkServerIdentity: () => undefined };
+const mayStop = () => new Promise((resolve) => {
+  get('https://localhost:9644/health/cluster', { ...options, signal: AbortSignal.timeout(5000) })
+    .on('response', (response) => resolve(response.resume().statusCode === 200))
+    .on('error', ({ code }) => resolve(code === 'ECONNREFUSED'));
+});
+const end = Date.now() + {{ int .Values.preStopTimeoutSeconds }} * 1000;
+while (Date.now() < end && !(await mayStop())) await new Promise((next) => setTimeout(next, 1000));
+{{- end }}
+
+{{/* The downward API has a node's zone only from Kubernetes 1.35 on, and none of its other labels. */}}
+{{- define "streambus.readZone" -}}
+import { readFileSync, writeFileSync } from 'node:fs';
+const node = process.env.NODE_NAME, label = {{ quote .Values.zones.nodeLabel }};
+const response = await fetch(`https://kubernetes.default.svc/api/v1/nodes/${node}`, {
+  headers: { authorization: `Bearer ${readFileSync('/var/run/api/token', 'utf8')}` },
+  signal: AbortSignal.timeout(30_000),
+});
+if (!response.ok) throw new Error(`cannot read node ${node}: ${await response.text()}`);
+const zone = (await response.json()).metadata.labels?.[label];
+if (!zone) throw new Error(`node ${node} has no label ${label}`);
+writeFileSync('/tmp/zone', `${zone}\n`);
+{{- end }}

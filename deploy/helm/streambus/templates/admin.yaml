@@ -1,0 +1,58 @@
+{{- if .Values.admin.enabled }}
+{{- $name := print .Release.Name "-admin" }}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}
+data:
+  client.properties: |
+    bootstrap.servers={{ .Release.Name }}:9092
+    security.protocol=SSL
+    ssl.keystore.type=PEM
+    ssl.keystore.location=/etc/streambus/client.pem
+    ssl.truststore.type=PEM
+    ssl.truststore.location=/etc/streambus/authority.pem
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ $name }}
+spec:
+  selector:
+    matchLabels: { app: {{ $name }} }
+  template:
+    metadata:
+      labels: { app: {{ $name }} }
+    spec:
+      terminationGracePeriodSeconds: 1
+      {{- include "streambus.pod" . | nindent 6 }}
+      containers:
+        - name: admin
+          {{- include "streambus.container" . | nindent 10 }}
+          command: [sleep, infinity]
+          env:
+            - { name: STREAMBUS_COMMAND_CONFIG, value: /etc/streambus-admin/client.properties }
+            {{- range .Values.extraEnv }}
+            - {{ toJson . }}
+            {{- end }}
+          resources:
+            requests: { cpu: 10m, memory: 128Mi }
+            limits: { memory: 512Mi }
+          volumeMounts:
+            - { name: tls, mountPath: /etc/streambus, readOnly: true }
+            - { name: connection, mountPath: /etc/streambus-admin, readOnly: true }
+            {{- include "streambus.mounts" . | nindent 12 }}
+      volumes:
+        - name: tls
+          secret:
+            secretName: {{ include "streambus.adminSecret" . }}
+            defaultMode: 0440
+            {{- if .Values.tls.certManager.enabled }}
+            items:
+              - { key: tls-combined.pem, path: client.pem }
+              - { key: ca.crt, path: authority.pem }
+            {{- end }}
+        - name: connection
+          configMap: { name: {{ $name }} }
+        {{- include "streambus.volumes" . | nindent 8 }}
+{{- end }}

@@ -1,0 +1,156 @@
+{{- $name := .Release.Name -}}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}-membership
+  labels: { app: {{ $name }} }
+data:
+  # Not in the pod template: it is changed while a broker is down, when a rolling update would stop a second one.
+  joinBroker: {{ include "streambus.joinBroker" . | quote }}
+{{- if .Values.disruptionBudget.enabled }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ $name }}
+  labels: { app: {{ $name }} }
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: { app: {{ $name }} }
+{{- end }}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $name }}
+  labels: { app: {{ $name }} }
+spec:
+  {{- /* serviceName, podManagementPolicy, selector and volumeClaimTemplates are immutable in running clusters. */}}
+  serviceName: {{ $name }}
+  replicas: {{ ternary 0 (int .Values.replicas) .Values.stopped }}
+  # No broker is ready before it has found a majority.
+  podManagementPolicy: Parallel
+  minReadySeconds: 10
+  selector:
+    matchLabels: { app: {{ $name }} }
+  template:
+    metadata:
+      labels: {{- merge (dict "app" $name) .Values.podLabels | toYaml | nindent 8 }}
+      {{- with .Values.podAnnotations }}
+      annotations: {{ toJson . }}
+      {{- end }}
+    spec:
+      # The longest that preStop can take, plus shutdown.timeout.ms.
+      terminationGracePeriodSeconds: {{ add .Values.preStopTimeoutSeconds 30 (div (get .Values.config "shutdown.timeout.ms") 1000) }}
+      {{- include "streambus.pod" . | nindent 6 }}
+      {{- with .Values.affinity }}
+      affinity: {{ toJson . }}
+      {{- end }}
+      {{- with .Values.priorityClassName }}
+      priorityClassName: {{ quote . }}
+      {{- end }}
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: {{ .Values.nodeSpread }}
+          labelSelector:
+            matchLabels: { app: {{ $name }} }
+      {{- if .Values.zones.enabled }}
+        - topologyKey: {{ .Values.zones.nodeLabel }}
+          maxSkew: 1
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector:
+            matchLabels: { app: {{ $name }} }
+      initContainers:
+        - name: zone
+          {{- include "streambus.container" . | nindent 10 }}
+          command: [node, --input-type=module, --eval]
+          args:
+            - | {{- include "streambus.readZone" . | nindent 14 }}
+          env:
+            - { name: NODE_NAME, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }
+            - { name: NODE_EXTRA_CA_CERTS, value: /var/run/api/ca.crt }
+          resources: {{ toJson .Values.resources }}
+          volumeMounts:
+            - { name: api, mountPath: /var/run/api, readOnly: true }
+            - { name: tmp, mountPath: /tmp }
+      {{- end }}
+      containers:
+        - name: broker
+          {{- include "streambus.container" . | nindent 10 }}
+          command: ["sh", "-c"]
+          args:
+            - | {{- include "streambus.start" . | nindent 14 }}
+          env:
+            - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
+            - { name: JOIN_BROKER, valueFrom: { configMapKeyRef: { name: {{ $name }}-membership, key: joinBroker } } }
+            - { name: STREAMBUS_DATA_DIR, value: /var/lib/streambus }
+            - { name: STREAMBUS_SSL_KEYSTORE_LOCATION, value: /etc/streambus/broker.pem }
+            - { name: STREAMBUS_SSL_TRUSTSTORE_LOCATION, value: /etc/streambus/authority.pem }
+            - { name: STREAMBUS_ADMIN_TLS, value: "true" }
+            {{- with .Values.backup.location }}
+            - { name: STREAMBUS_BACKUP_LOCATION, value: {{ quote . }} }
+            {{- end }}
+            {{- range $key, $value := .Values.config }}
+            {{- /* Without toJson, a large number would be written with an exponent. */}}
+            - { name: STREAMBUS_{{ $key | replace "." "_" | upper }}, value: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }} }
+            {{- end }}
+            {{- range .Values.extraEnv }}
+            - {{ toJson . }}
+            {{- end }}
+            {{- if not (contains `"NODE_EXTRA_CA_CERTS"` (toJson .Values.extraEnv)) }}
+            - { name: NODE_EXTRA_CA_CERTS, value: /etc/streambus/authority.pem }
+            {{- end }}
+          ports:
+            - { name: kafka, containerPort: 9092 }
+            - { name: peer, containerPort: 9093 }
+            - { name: admin, containerPort: 9644 }
+            {{- if .Values.external.enabled }}
+            - { name: external, containerPort: 9094 }
+            {{- end }}
+          livenessProbe:
+            httpGet: { path: /health/live, port: admin, scheme: HTTPS }
+            timeoutSeconds: 5
+          # Not /health/cluster: it describes the whole cluster, and would take working brokers out of service.
+          readinessProbe:
+            httpGet: { path: /health/ready, port: admin, scheme: HTTPS }
+            timeoutSeconds: 5
+          lifecycle:
+            preStop:
+              exec:
+                # Stops when all replicas are in sync, so that an update never has two brokers behind. At the deadline
+                # it stops anyway: the update may be what repairs the cluster.
+                command:
+                  - node
+                  - --input-type=module
+                  - --eval
+                  - | {{- include "streambus.preStop" . | nindent 20 }}
+          resources: {{- toYaml .Values.resources | nindent 12 }}
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/streambus }
+            - { name: tls, mountPath: /etc/streambus, readOnly: true }
+            {{- include "streambus.mounts" . | nindent 12 }}
+      volumes:
+        - name: tls
+          secret:
+            secretName: {{ include "streambus.tlsSecret" . }}
+            defaultMode: 0440
+            {{- if .Values.tls.certManager.enabled }}
+            items:
+              - { key: tls-combined.pem, path: broker.pem }
+              - { key: ca.crt, path: authority.pem }
+            {{- end }}
+        {{- include "streambus.volumes" . | nindent 8 }}
+        {{- if .Values.zones.enabled }}
+        # Only the init container gets this token.
+        - name: api
+          projected:
+            sources:
+              - serviceAccountToken: { path: token, expirationSeconds: 600 }
+              - configMap: { name: kube-root-ca.crt }
+        {{- end }}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec: {{- include "streambus.claimSpec" . | nindent 8 }}

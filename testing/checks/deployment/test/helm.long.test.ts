@@ -1,0 +1,259 @@
+import { copyFile, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { hasProgram, makeTemporaryDirectory } from '@streambus-testing/harness';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { type ApiServer, startApiServer } from '../src/kubernetes/api-server.ts';
+import {
+  chart,
+  checksumWithChart,
+  commandWith,
+  documentedValues,
+  earlierManifest,
+  helmOffline,
+  render,
+  valuesWith,
+} from '../src/kubernetes/chart.ts';
+import { commandOf, oneOf } from '../src/kubernetes/objects.ts';
+import { outputOf } from '../src/kubernetes/output-of.ts';
+import { LocalContainers } from '../src/local-containers.ts';
+import { parseDocuments, repositoryPath } from '../src/repository-files.ts';
+import { translate } from '../src/translation.ts';
+
+const podOf = async (values: object) => oneOf(await render(values), 'StatefulSet').spec.template.spec;
+
+describe.skipIf(!hasProgram('helm'))('the chart (needs helm)', () => {
+  it.each([
+    ['streambus.yaml', ['services', 'brokers']],
+    ['podmonitor.yaml', ['monitoring']],
+  ])('generates deploy/kubernetes/%s', async (name, templates) => {
+    const only = templates.map((each) => `--show-only=templates/${each}.yaml`);
+    const output = await helmOffline(['template', 'streambus', chart, ...only], { monitoring: { enabled: true } });
+    // Versions of Helm differ in their blank lines.
+    const body = output.replaceAll(/^(# Source: .*)?\n/gm, '');
+    const head = `# Generated from deploy/helm/streambus: see deploy/README.md.\n# Checksum: ${checksumWithChart(body)}\n`;
+    await expect(head + body).toMatchFileSnapshot(repositoryPath(`deploy/kubernetes/${name}`));
+  });
+
+  const stopped = { stopped: true, joinBroker: 0 };
+  it.each([
+    [{ replica: 4 }, 'replica'],
+    [{ replicas: 2 }, 'replicas'],
+    [{ backup: { locaton: 's3://backups' } }, 'locaton'],
+    [{ backup: { location: 'file:/tmp', claimName: 'backups' } }, 'must be in /mnt/backup'],
+    [{ backup: { location: 'file:/mnt/backup' } }, 'needs backup.claimName'],
+    [{ config: { peers: '1@one:9093' } }, 'must not have peers'],
+    [{ config: { 'authorizer.class.name': '' } }, 'authorizer.class.name'],
+    [{ podLabels: { app: 'other' } }, 'must not have app'],
+    [{ tls: { certManager: { enabled: true } } }, 'issuerRef.name'],
+    [{ external: { enabled: true } }, 'needs external.host'],
+    [{ external: { enabled: true, host: 'kafka.example' } }, 'must contain {id}'],
+    [{ external: { type: 'NodePort', sourceRanges: ['192.0.2.0/24'] } }, 'cannot restrict'],
+    [{ monitoring: { rules: 'rules.yml' } }, 'use --set-file'],
+    [{ joinBroker: 3 }, 'below replicas'],
+    [{ joinBroker: 0, job: { command: 'recover' } }, 'needs stopped'],
+    [{ stopped: true, job: { command: 'recover' } }, 'and joinBroker'],
+    [{ ...stopped, job: { command: 'restore' } }, 'needs backup.location'],
+    [{ ...stopped, job: { command: 'recover', until: '2h' } }, 'only to a restore'],
+  ])('refuses %j', async (values, message) => {
+    await expect(render(values)).rejects.toThrow(message);
+  });
+
+  it('restarts no pod for replicas or joinBroker', async () => {
+    const values = valuesWith('broker-{id}');
+    expect(await podOf({ ...values, replicas: 5, joinBroker: 1 })).toEqual(await podOf(values));
+  });
+
+  it('advertises the zone, node port and names of another release, and asks cert-manager for those names', async () => {
+    await using temporary = await makeTemporaryDirectory();
+    const objects = await render(
+      { ...valuesWith('certManager'), ...valuesWith('NodePort'), ...valuesWith('zones') },
+      'bus',
+    );
+    const containers = await LocalContainers.create(temporary.path, []);
+    const command = [
+      'streambus',
+      'certs',
+      'create',
+      '--broker',
+      `0=${oneOf(objects, 'Certificate', 'bus').spec.dnsNames}`,
+    ];
+    expect(await containers.start({ host: 'laptop', command, mounts: {} }).ended).toMatchObject({ code: 0 });
+    await writeFile(join(temporary.path, 'zone'), 'north\n');
+    const [broker] = oneOf(objects, 'StatefulSet').spec.template.spec.containers;
+    const { code, output } = await containers.start({
+      host: 'bus-2',
+      // "config" checks and prints the settings of a start.
+      command: commandOf(broker).map((text) => text.replace('streambus start', 'streambus config')),
+      environment: {
+        ...Object.fromEntries((broker.env ?? []).map(({ name, value = '' }) => [name, value])),
+        POD_NAMESPACE: 'brokers',
+      },
+      mounts: {
+        '/tmp/zone': join(temporary.path, 'zone'),
+        '/etc/streambus': join(temporary.path, 'streambus-certs/broker-0'),
+        '/var/lib/streambus': join(temporary.path, 'data'),
+      },
+    }).ended;
+    expect(code, output).toBe(0);
+    expect(output).toContain('SSL://bus-2.bus.brokers.svc:9092,EXTERNAL://nodes.kafka.example:30096');
+    expect(output).toMatch(/broker\.rack\W+north/);
+    expect(output).not.toContain('the certificate lacks');
+  });
+});
+
+/** A CRD that accepts any fields. */
+function standIn(group: string, kind: string): object {
+  const plural = `${kind.toLowerCase()}s`;
+  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+  return {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: `${plural}.${group}` },
+    spec: {
+      group,
+      scope: 'Namespaced',
+      names: { kind, plural },
+      versions: [{ name: 'v1', served: true, storage: true, schema }],
+    },
+  };
+}
+
+/** The values that only values.yaml describes. */
+const otherValues = {
+  imagePullSecrets: ['registry'],
+  serviceAccount: { name: 'existing' },
+  disruptionBudget: { enabled: false },
+  nodeSelector: { pool: 'brokers' },
+  tolerations: [{ key: 'dedicated', operator: 'Exists' }],
+  affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, preference: {} }] } },
+  priorityClassName: 'high',
+  podLabels: { team: 'data' },
+  podAnnotations: { owner: 'data' },
+  extraEnv: [{ name: 'NODE_EXTRA_CA_CERTS', value: '/etc/store/ca.pem' }],
+  extraVolumes: [{ name: 'store', secret: { secretName: 'store' } }],
+  extraVolumeMounts: [{ name: 'store', mountPath: '/etc/store' }],
+};
+
+const tools = ['helm', 'kubectl', 'kube-apiserver', 'etcd'];
+
+describe.skipIf(!tools.every(hasProgram))(`an API server (needs ${tools.join(', ')})`, () => {
+  let server: ApiServer;
+  let namespaces = 0;
+
+  beforeAll(async () => {
+    server = await startApiServer();
+    const items = [
+      standIn('cert-manager.io', 'Certificate'),
+      standIn('monitoring.coreos.com', 'PodMonitor'),
+      standIn('monitoring.coreos.com', 'PrometheusRule'),
+    ];
+    await server.kubectl('create --filename -', { apiVersion: 'v1', kind: 'List', items });
+    await server.kubectl('wait --for condition=Established crd --all');
+  });
+  afterAll(() => server?.[Symbol.asyncDispose]());
+
+  async function newNamespace() {
+    const name = `brokers-${++namespaces}`;
+    const labels = {
+      'pod-security.kubernetes.io/enforce': 'restricted',
+      'pod-security.kubernetes.io/warn': 'restricted',
+    };
+    await server.kubectl('create --filename -', { apiVersion: 'v1', kind: 'Namespace', metadata: { name, labels } });
+    const kubectl: ApiServer['kubectl'] = (line, input) => server.kubectl(`--namespace ${name} ${line}`, input);
+    const helm: ApiServer['helm'] = (line, values) => server.helm(`--namespace ${name} ${line}`, values);
+    /** Runs the guide's Helm command that has an option. */
+    const apply = (values: object, option = '--install') =>
+      helm(commandWith(option).replace('helm ', '').replace('my-values.yaml', '-'), values);
+    return { kubectl, helm, apply };
+  }
+
+  const combined: object = Object.assign({}, ...documentedValues, valuesWith('broker-{id}'), otherValues);
+  it.each([{}, ...documentedValues, combined])('and helm lint accept %j', async (values) => {
+    expect(await helmOffline(['lint', '--strict', chart], values)).toContain('0 chart(s) failed');
+    const { kubectl, helm, apply } = await newNamespace();
+    const manifest = await helm('template streambus deploy/helm/streambus --values -', values);
+    await kubectl('create --dry-run=server --validate=strict --filename -', manifest);
+    expect(await apply(values)).toContain('STATUS: deployed');
+    // Load balancers take random node ports, which a later example may ask for.
+    if ('external' in values) await helm('uninstall streambus');
+  });
+
+  it('refuses a pod that the restricted policy forbids', async () => {
+    const { kubectl } = await newNamespace();
+    const manifest = await helmOffline(['template', 'streambus', chart], { podSecurityContext: { runAsUser: 0 } });
+    await expect(kubectl('create --dry-run=server --filename -', manifest)).rejects.toThrow('violate PodSecurity');
+  });
+
+  it('stores the alerts and the dashboard', async () => {
+    const { kubectl, apply } = await newNamespace();
+    await apply({});
+    await apply(valuesWith('monitoring'), '--set-file');
+    const read = (path: string) => readFile(repositoryPath(`deploy/${path}`), 'utf8');
+    const rules = await kubectl('get prometheusrule/streambus --output jsonpath={.spec}');
+    expect([JSON.parse(rules)]).toEqual(parseDocuments(await read('prometheus/streambus.rules.yml')));
+    const dashboard = await kubectl('get configmap/streambus-dashboard --output jsonpath={.data.*}');
+    expect(JSON.parse(dashboard)).toEqual(JSON.parse(await read('grafana/streambus.json')));
+  });
+
+  it.each(['kubectl', 'helm'])('lets %s update the objects of 0.3.0 in place', async (tool) => {
+    const { kubectl, helm, apply } = await newNamespace();
+    await kubectl(`apply --filename ${earlierManifest}`);
+    const uids = () => kubectl(`get --filename ${earlierManifest} --output jsonpath={..uid}`);
+    const before = await uids();
+    if (tool === 'kubectl') await kubectl('apply --filename deploy/kubernetes');
+    else {
+      await apply({}, '--take-ownership');
+      await apply({ image: 'registry.example/streambus:2', replicas: 4, config: { 'super.users': 'User:CN=ann' } });
+      await helm('rollback streambus');
+    }
+    expect(await uids()).toBe(before);
+    const stored = oneOf([JSON.parse(await kubectl('get statefulset/streambus --output json'))], 'StatefulSet');
+    expect(stored.spec.template.spec).toMatchObject(await podOf({}));
+  });
+
+  it('starts a job only without brokers, repeats it, and keeps the restored claim and joinBroker', async () => {
+    const { kubectl, helm, apply } = await newNamespace();
+    const restore = valuesWith('restore');
+    await apply({});
+    const { spec } = oneOf(await render({}), 'Deployment').spec.template;
+    await kubectl('create --filename -', { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'streambus-1' }, spec });
+    await expect(apply(restore)).rejects.toThrow('pod streambus-1 still exists');
+    await kubectl('delete pod/streambus-1');
+    await apply(restore);
+    const claim = () => kubectl('get pvc/data-streambus-0 --output jsonpath={.metadata.uid}');
+    const created = await claim();
+    await apply({ ...restore, job: { command: 'restore', acceptLoss: true } });
+    expect(await kubectl('get jobs --output name')).toBe('job.batch/streambus-restore-3\n');
+    expect(await kubectl('get statefulset/streambus --output jsonpath={.spec.replicas}')).toBe('0');
+    await expect(apply({ stopped: false })).rejects.toThrow('keep joinBroker: 0');
+    await apply({ joinBroker: 0 });
+    await helm('uninstall streambus');
+    expect(await claim()).toBe(created);
+  });
+
+  it('tells the init container its zone, with the permissions that the chart grants', async () => {
+    await using temporary = await makeTemporaryDirectory();
+    const { kubectl, apply } = await newNamespace();
+    await apply(valuesWith('zones'));
+    const { initContainers = [], serviceAccountName } = await podOf(valuesWith('zones'));
+    await writeFile(join(temporary.path, 'token'), await kubectl(`create token ${serviceAccountName}`));
+    await copyFile(server.caFile, join(temporary.path, 'ca.crt'));
+    const local = (text: string) =>
+      translate(text, [
+        ['kubernetes.default.svc', server.address],
+        ['/var/run/api', temporary.path],
+        ['/tmp', temporary.path],
+      ]);
+    const [, ...parameters] = initContainers.flatMap(commandOf).map(local);
+    expect(parameters.join()).toContain(`https://${server.address}/`);
+    const variables = initContainers.flatMap(({ env = [] }) => env);
+    const environment = Object.fromEntries(variables.map(({ name, value = 'one' }) => [name, local(value)]));
+    const run = () => outputOf(process.execPath, parameters, { environment });
+
+    await kubectl('create --filename -', { apiVersion: 'v1', kind: 'Node', metadata: { name: 'one' } });
+    await expect(run()).rejects.toThrow('node one has no label topology.kubernetes.io/zone');
+    await kubectl('label node/one topology.kubernetes.io/zone=north');
+    await run();
+    expect(await readFile(join(temporary.path, 'zone'), 'utf8')).toBe('north\n');
+  });
+});
