@@ -1,2 +1,3 @@
 /** What only the broker needs. These exports may change in any release. */
 export { maxSecurityEntries } from './security/security-limits.ts';
+export { describeProtection, isProtected, protectionKey } from './topics/deletion-protection.ts';

@@ -41,8 +41,12 @@ export interface ServiceDefinition<Service extends object = object> {
   neededOffset?(service: ServiceHandle<Service>, partition: Partition): number;
   /** Called before another service truncates a read-only partition. @returns false if it has to be called again first */
   prepareTruncation?(service: ServiceHandle<Service>, partition: Partition, fromOffset: number): Promise<boolean>;
-  /** Called before a client's request deletes topics, on the broker that handles it. It must resolve within `timeoutMs`. */
-  prepareDeletion?(service: Service, topics: readonly Topic[], timeoutMs: number): Promise<void>;
+  /**
+   * Called before a client's request deletes topics, on the broker that handles it. It must resolve within `timeoutMs`.
+   *
+   * @returns whether the service has saved the topics, so that they can be restored
+   */
+  prepareDeletion?(service: Service, topics: readonly Topic[], timeoutMs: number): Promise<boolean>;
   /** Lets mirrors copy state of topics that the service keeps outside of them. */
   topicState?(service: Service): TopicState;
   /** Called for each scrape. @param service - undefined unless it runs */

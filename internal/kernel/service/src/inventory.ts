@@ -61,7 +61,12 @@ export const kindsByOwner: Readonly<Record<string, readonly StateKind[]>> = {
   kernel: [
     { name: 'topic', title: 'topics', metadata: ['topics'], ...copied },
     { name: 'records', title: 'records', ...copied },
-    { name: 'settings', title: 'topic settings', settings: ['streambus.flush', 'internal.segment.bytes'], ...copied },
+    {
+      name: 'settings',
+      title: 'topic settings',
+      settings: ['streambus.deletion.protection', 'streambus.flush', 'internal.segment.bytes'],
+      ...copied,
+    },
     { name: 'groups', title: 'group offsets', topics: [offsetsTopicName, shareStateTopicName], ...copied },
     { name: 'group-settings', title: 'group settings', metadata: ['resourceConfigs.group'], ...copied },
     { name: 'users', title: 'users', metadata: ['scramCredentials'], ...copied },

@@ -29,7 +29,7 @@ export class ServiceHost implements HandlerExtensions {
       this.#services.map(
         ({ definition, running }) => running && definition.prepareDeletion?.(running, topics, timeoutMs),
       ),
-    );
+    ).then((saved) => saved.includes(true));
   readonly #services: readonly HostedService[];
   readonly #store: ServiceKernel['store'];
 

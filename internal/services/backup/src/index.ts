@@ -9,6 +9,7 @@ export { type MoveReport, moveBackup } from './moving/move-backup.ts';
 export { RemoteStorage, type RemoteStorageDependencies } from './reading/remote-storage.ts';
 export { type BackupSelection, maxClockSkewMs } from './restoring/backup-contents.ts';
 export { noBackupIn } from './restoring/find-cluster.ts';
+export { findLastCommits, type LastCommit } from './restoring/last-commits.ts';
 export { type RestoreReport, restoreCluster } from './restoring/restore-cluster.ts';
 export type { RestoreProgress } from './restoring/restore-records.ts';
 export type { SavedCluster } from './restoring/saved-cluster.ts';

@@ -8,21 +8,22 @@ async function deleteTopic(flush: DeletionDependencies['flush'], timeoutMs = 60_
   const logger = createRecordingLogger();
   const state = metadataOf({ leader: 1 }, 1);
   const beganMs = clock.monotonicMs();
-  await clock.until(
+  const isSaved = await clock.until(
     saveBeforeDeletion([...state.topics.values()], timeoutMs, { clock, logger, flush, metadata: () => state }),
   );
-  return { waitedMs: clock.monotonicMs() - beganMs, logged: JSON.stringify(logger.lines) };
+  return { isSaved, waitedMs: clock.monotonicMs() - beganMs, logged: JSON.stringify(logger.lines) };
 }
 
 it('asks a restarting leader again until it has saved its partitions', async () => {
   const answers = [() => Promise.reject(new Error('connection lost')), async () => false, async () => true];
   const asked: string[] = [];
-  const { logged } = await deleteTopic(async (_broker, keys) => {
+  const { isSaved, logged } = await deleteTopic(async (_broker, keys) => {
     asked.push(...keys);
     return keys.length === 0 || ((await answers.shift()?.()) ?? false);
   });
   expect(asked).toEqual(Array(3).fill(`${topicId}/0`));
   expect(logged).toBe('[]');
+  expect(isSaved).toBe(true);
 });
 
 it.each([
@@ -32,6 +33,7 @@ it.each([
   'with a store that hangs and a timeout of %i ms, ends after %i ms and names the partitions',
   async (timeoutMs, waitedMs) => {
     expect(await deleteTopic(() => new Promise(() => {}), timeoutMs)).toEqual({
+      isSaved: false,
       waitedMs,
       logged: expect.stringMatching(/(?=.*t-0)(?=.*before the backup has confirmed)/),
     });

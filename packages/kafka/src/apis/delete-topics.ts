@@ -17,6 +17,8 @@ export const deleteTopics = {
     },
     topicNames: { type: 'array', versions: '0-5', items: 'string' },
     timeoutMs: { type: 'int32', versions: '0+' },
+    /** A StreamBus extension: asks for `backup` in the response. */
+    includeBackup: { type: 'boolean', versions: '4+', tag: 10_000, tagged: '4+', default: false, optional: true },
   },
   response: {
     throttleTimeMs: { type: 'int32', versions: '1+' },
@@ -30,6 +32,11 @@ export const deleteTopics = {
         errorMessage: { type: 'string', versions: '5+', nullable: '5+', default: null },
       },
     },
+    /**
+     * A StreamBus extension: `saved` if the deleted topics were uploaded to the backup, `unsaved` if that was not
+     * confirmed in time, and `none` without a backup. Empty from other brokers.
+     */
+    backup: { type: 'string', versions: '4+', tag: 10_000, tagged: '4+', default: '', optional: true },
   },
 } as const;
 

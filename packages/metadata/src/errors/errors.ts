@@ -14,7 +14,8 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  * - `INVALID_PARTITIONS`: a partition count outside of the range, or not above the current one.
  * - `INVALID_REPLICA_ASSIGNMENT`: an explicit assignment that is empty, repeats a broker, or has no active one.
  * - `INVALID_REPLICATION_FACTOR`: below 1, or above the number of registered brokers, or no broker is active.
- * - `INVALID_REQUEST`: a malformed command, such as an empty batch or a batch in a batch.
+ * - `INVALID_REQUEST`: a malformed command, such as an empty batch or a batch in a batch, or the deletion of a
+ *   protected topic.
  * - `INVALID_TOPIC_NAME`: not a name that Kafka allows.
  * - `LIMIT_REACHED`: the cluster has as many entries of the kind as it can have.
  * - `NO_REASSIGNMENT_IN_PROGRESS`: there is no reassignment to finish or cancel.

@@ -28,7 +28,7 @@ import type { Broker, MetadataState, SupportedFeature } from '../state/state.ts'
  * - 14: job queues. The state of share groups contains backoffs and the records that were held in a crash.
  * - 15: changes of settings can be conditional, and mirrors can read their credentials from files.
  * - 16: the logs of queues contain completed jobs, progress and holds, and schedules have headers.
- * - 17: brokers can be demoted ({@link Broker.demotion}).
+ * - 17: brokers can be demoted ({@link Broker.demotion}), and topics can be protected from deletion.
  */
 export const metadataFeature = 'streambus.metadata';
 

@@ -453,6 +453,14 @@ export const topicSettings = [
     isHidden: true,
   },
   {
+    name: 'streambus.deletion.protection',
+    type: 'boolean',
+    defaultValue: 'false',
+    documentation: 'Whether brokers refuse to delete the topic or queue. Its records can still expire or be deleted.',
+    synonyms: [],
+    isHidden: true,
+  },
+  {
     name: 'streambus.flush',
     type: 'string',
     defaultValue: 'acked',

@@ -11,6 +11,7 @@ import { type ConfigScope, parseConfigValue, requireDefinition } from '../settin
 import { brokerConfigs } from '../settings/definitions.ts';
 import { requireMatching, validateConfigs } from '../settings/effective-configs.ts';
 import type { ConfigValues, MetadataState } from '../state/state.ts';
+import { requireEnforceable } from '../topics/deletion-protection.ts';
 import { topicNameProblem } from '../topics/topic-name.ts';
 import { applyCommand } from './apply-command.ts';
 
@@ -45,6 +46,7 @@ export function requireTopicSettings(state: MetadataState, settings: Readonly<Re
   const configs = sortedConfigs(Object.entries(settings));
   validateConfigs('topic', configs);
   whileUpgrading(() => requireStorable(metadataLevel(state), 'topic', configs));
+  whileUpgrading(() => requireEnforceable(metadataLevel(state), configs));
 }
 
 function refusalOf(state: MetadataState, command: SingleCommand): Refusal | undefined {
@@ -68,7 +70,9 @@ function checkSettings(state: MetadataState, command: SingleCommand): void {
     }
     case 'configureTopic': {
       const present = state.topics.get(command.name)?.configs ?? new Map();
-      requireMatching(checkChanges(level, 'topic', present, command));
+      const configs = checkChanges(level, 'topic', present, command);
+      requireMatching(configs);
+      whileUpgrading(() => requireEnforceable(level, configs));
       return;
     }
     case 'configureBroker': {

@@ -17,6 +17,7 @@ import { hasRemoteStorage } from '../settings/remote-storage.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Topic } from '../state/state.ts';
 import { isReturning } from './copied-offsets.ts';
+import { describeProtection, isProtected, protectionFromLevel, protectionKey } from './deletion-protection.ts';
 import { isTopicId, requireTopicName } from './topic-name.ts';
 
 export function createTopic(draft: Draft, command: CreateTopicCommand): CreateTopicResult {
@@ -41,8 +42,13 @@ export function deleteTopic(draft: Draft, { name, topicId }: DeleteTopicCommand)
   if (topicId !== undefined && topicId !== topic.topicId) {
     throw new MetadataError('UNKNOWN_TOPIC_ID', `topic ${name} has the id ${topic.topicId}, not ${quoted(topicId)}`);
   }
+  if (hasProtection(draft, topic)) throw new MetadataError('INVALID_REQUEST', describeProtection(name));
   draft.removeTopic(topic);
   return { kind: 'deleteTopic', topicId: topic.topicId };
+}
+
+function hasProtection(draft: Draft, { configs }: Topic): boolean {
+  return metadataLevel(draft) >= protectionFromLevel && isProtected(configs);
 }
 
 export function addPartitions(draft: Draft, { name, totalCount, replicas }: AddPartitionsCommand): AddPartitionsResult {
@@ -71,7 +77,10 @@ export function addPartitions(draft: Draft, { name, totalCount, replicas }: AddP
 export function configureTopic(draft: Draft, { name, changes, replace, expected }: ConfigureTopicCommand): PlainResult {
   const topic = draft.requireTopic(name);
   requireExpected(metadataLevel(draft), topic.configs, expected);
-  const configs = changedConfigs(metadataLevel(draft), 'topic', topic.configs, changes, replace ?? false);
+  // Only a change that names the protection lifts it: AlterConfigs replaces all settings, even to change one.
+  const kept =
+    replace && hasProtection(draft, topic) ? [{ operation: 'set', key: protectionKey, value: 'true' } as const] : [];
+  const configs = changedConfigs(metadataLevel(draft), 'topic', topic.configs, [...kept, ...changes], replace ?? false);
   draft.putTopicConfigs(name, configs);
   repeatElections(draft, draft.requireTopic(name));
   if (!hasRemoteStorage(configs)) forgetRemoteRecords(draft, draft.requireTopic(name));

@@ -53,3 +53,17 @@ it('names the settings of remote storage that a mirror of everything may undo, a
   expect(remoteSettingsAtRisk(wanted, copyOf('settings;*'))).toEqual([]);
   expect(() => requireNotCopied('mails', wanted, copyOf('settings,all;*'))).not.toThrow();
 });
+
+it('keeps the protection of a copy when its settings are replaced, and lets an operator lift it', () => {
+  const key = 'streambus.deletion.protection';
+  const present = new Map([
+    ['mirror.name', 'spare'],
+    ['streambus.mirror.parts', 'settings;*'],
+    [key, 'true'],
+  ]);
+  expect(withoutMarks({ replace: true, changes: [] }, present)).toEqual({ replace: false, changes: [] });
+  const setFalse = (name: string) => () =>
+    requireNotCopied('orders', { replace: false, changes: [{ operation: 'set', key: name, value: 'false' }] }, present);
+  expect(setFalse(key)).not.toThrow();
+  expect(setFalse('preallocate')).toThrow('read-only');
+});

@@ -1,5 +1,6 @@
 import { copiedPartsOf } from '@streambus/broker-api';
 import { type ConfigValues, MetadataError, topicConfigs } from '@streambus/metadata';
+import { protectionKey } from '@streambus/metadata/internal';
 import type { ConfigChanges } from './config-resource.ts';
 
 const marks = [...topicConfigs.keys()].filter((key) => key === 'mirror.name' || key.startsWith('streambus.mirror.'));
@@ -19,7 +20,7 @@ export function withoutMarks({ replace, changes }: ConfigChanges, present: Confi
   const own = changes.filter(({ key }) => !marks.includes(key));
   if (!replace || !marks.some((key) => present.has(key))) return { replace, changes: own };
   // This broker's metadata may lag, so writing the mirror settings back could undo the mirror's later changes.
-  const kept = new Set([...marks, ...own.map(({ key }) => key)]);
+  const kept = new Set([...marks, protectionKey, ...own.map(({ key }) => key)]);
   const removed = [...present.keys()].filter((key) => !kept.has(key));
   return { replace: false, changes: [...removed.map((key) => ({ operation: 'delete', key }) as const), ...own] };
 }
@@ -50,7 +51,7 @@ function changedWhileCopied({ changes }: ConfigChanges, present: ConfigValues, p
   return changes.flatMap((change) => {
     const value = change.operation === 'delete' ? undefined : change.value;
     const isSame = change.operation !== 'subtract' && value === present.get(change.key);
-    return isSame || ownSetting.test(change.key) ? [] : [change.key];
+    return isSame || change.key === protectionKey || ownSetting.test(change.key) ? [] : [change.key];
   });
 }
 

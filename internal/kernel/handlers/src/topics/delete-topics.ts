@@ -1,6 +1,7 @@
 import { apis, type DeleteTopicsResponseInput, type ErrorName, errorCode, isInternalTopic } from '@streambus/kafka';
 import type { Topic } from '@streambus/metadata';
-import { mapInTurns, SerialQueue } from '@streambus/runtime';
+import { describeProtection, isProtected } from '@streambus/metadata/internal';
+import { fallbackTo, mapInTurns, SerialQueue } from '@streambus/runtime';
 import type { Handler, RequestContext } from '@streambus/server';
 import { storesSchemas } from '../configs/schemas-topic.ts';
 import { exceedsMutationQuota, mutationRefusal } from '../quotas/mutation-quota.ts';
@@ -11,8 +12,12 @@ import { maxTopicsPerRequest, messageOf, notAllowed, refusableSince, type TopicS
 
 type DeletedTopic = DeleteTopicsResponseInput['responses'][number];
 
-/** Lets services finish their work on topics that are about to be deleted. It ends within `timeoutMs`, and never fails. */
-export type PrepareDeletion = (topics: readonly Topic[], timeoutMs: number) => Promise<unknown>;
+/**
+ * Lets services finish their work on topics that are about to be deleted. It ends within `timeoutMs`, and never fails.
+ *
+ * @returns whether the backup has saved the topics
+ */
+export type PrepareDeletion = (topics: readonly Topic[], timeoutMs: number) => Promise<boolean>;
 
 /** Deletes topics by name or, from version 6, by id. */
 export function deleteTopicsHandler(
@@ -52,23 +57,42 @@ export function deleteTopicsHandler(
         ({ name, topicId }) => topics.get(name ?? topicNamesById.get(topicId) ?? '') ?? [],
       );
       // The other half of the client's timeout is for the deletion.
-      const prepared = existing.length > 0 && prepare(existing, call.timeoutMs / 2);
+      const prepared = prepareUnprotected(services, prepare, existing, call.timeoutMs / 2);
       const queue = queues.get(context.signal) ?? new SerialQueue();
       queues.set(context.signal, queue);
       return queue.run(async () => {
         // The client has stopped waiting, and the names may belong to new topics by now.
         context.signal.throwIfAborted();
-        await prepared;
+        const savedIds = await prepared;
         const deletions = await mapInTurns(services.clock, groupedByTopic(services, allowed), (group) =>
           group.length > 1
             ? refusedTwice(group)
             : Promise.all(group.map((topic) => deleteTopic(services, topic, call, context))),
         );
         const responses = [...(await Promise.all(deletions)).flat(), ...refused.filter((each) => each !== undefined)];
-        return { responses };
+        if (!request.includeBackup) return { responses };
+        if (services.config.backupLocation === undefined) return { responses, backup: 'none' };
+        const isSaved = responses.every((each) => each.errorCode !== 0 || savedIds.has(each.topicId ?? noTopicId));
+        return { responses, backup: isSaved ? 'saved' : 'unsaved' };
       });
     },
   };
+}
+
+/** The state machine refuses protected topics, so nothing waits for their upload. @returns the ids of the saved topics */
+async function prepareUnprotected(
+  { store }: TopicServices,
+  prepare: PrepareDeletion,
+  topics: readonly Topic[],
+  timeoutMs: number,
+): Promise<ReadonlySet<string>> {
+  // This broker may not know yet that a protection was lifted.
+  const current = topics.some(({ configs }) => isProtected(configs))
+    ? await store.read({ barrier: true, timeoutMs: Math.ceil(timeoutMs / 2) }).catch(fallbackTo(undefined))
+    : undefined;
+  const unprotected = topics.filter(({ name }) => !isProtected(current?.topics.get(name)?.configs ?? new Map()));
+  const isSaved = unprotected.length > 0 && (await prepare(unprotected, timeoutMs));
+  return new Set(isSaved ? unprotected.map(({ topicId }) => topicId) : []);
 }
 
 /**
@@ -147,6 +171,9 @@ async function deleteTopic(
     await services.topics.delete({ name, ...(byId && { topicId: wanted.topicId }) }, call);
     return makeResponse('NONE', null);
   } catch (thrown) {
-    return makeResponse(metadataErrorName(thrown), messageOf(services, thrown));
+    const error = metadataErrorName(thrown);
+    const message = messageOf(services, thrown);
+    // The refusal has no code of its own, because the codes are a public union.
+    return makeResponse(message.includes(describeProtection(name)) ? 'POLICY_VIOLATION' : error, message);
   }
 }

@@ -48,6 +48,8 @@ export interface BackupContents {
   /** When the latest object was saved. */
   readonly savedMs: number;
   readonly metadata: MetadataState;
+  /** Including the topics that are not selected. */
+  readonly allTopics: MetadataState['topics'];
   /** It has every change before this wall time, which is at most {@link savedMs}. */
   readonly metadataMs: number;
   readonly positions: SavedPositions;
@@ -114,6 +116,7 @@ export async function readContents(store: ObjectStore, selection: BackupSelectio
     clusterId,
     savedMs,
     metadata,
+    allTopics: found.state.topics,
     metadataMs: Math.min(savedMs, await metadataCurrentMs(store, found, brokers, recent)),
     positions,
     segments,

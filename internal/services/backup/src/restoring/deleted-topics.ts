@@ -58,6 +58,21 @@ export async function describeLaterDeletions(
   return advice;
 }
 
+/**
+ * Whether a time selects the last state that has a topic, as the one that {@link describeDeletion} names does.
+ *
+ * @param next - the first object after that time
+ */
+export async function isLastStateWith(
+  store: ObjectStore,
+  topicId: string,
+  untilMs: number | undefined,
+  next: MetadataObject | undefined,
+): Promise<boolean> {
+  if (untilMs === undefined) return true;
+  return next?.timeMs === untilMs + 1 && (await read(store, next))?.topicNamesById.has(topicId) === false;
+}
+
 const lastStateOf = (firstWithout: MetadataObject | undefined): string =>
   `--until ${isoTime((firstWithout?.timeMs ?? 1) - 1)} restores its last records`;
 

@@ -110,7 +110,7 @@ export async function restoreCluster(
   const { aborted, unmarked, problems, transactional } = settled;
   const doubtfulTransactions = [...settled.doubts, ...doubtUnmarkedRecords(compacted, transactional)];
   const isLoss = await createTopicConcern(selection.topic, partitions, dependencies.compression);
-  await dependencies.inspect?.(savedCluster(metadata, partitions, dependencies.compression));
+  await dependencies.inspect?.(savedCluster(contents, selection, partitions, dependencies));
   // Records and running producers may have the ids of schemas that were registered after `_schemas` was saved.
   // If the backup lacks that topic, the registry skips ids when it first finds the restore's marks on other topics.
   const schemas = [...restored.values()].find(({ topic, partition }) => topic === schemasTopicName && partition === 0);

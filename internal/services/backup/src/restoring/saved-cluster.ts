@@ -1,23 +1,29 @@
 import { type Compression, delaysTopicName, isInternalTopic } from '@streambus/kafka';
 import { contentOf, emptySortedMap, type MetadataState, stateFromContent } from '@streambus/metadata';
-import type { BackupSelection } from './backup-contents.ts';
+import type { ObjectStore } from '@streambus/object-store';
+import type { BackupContents, BackupSelection } from './backup-contents.ts';
 import { coordinatorBatches } from './coordinator-batches.ts';
+import { isLastStateWith } from './deleted-topics.ts';
 import type { RestoredPartition } from './restore-records.ts';
 
 /** The selected state, including the parts that the new cluster does not get. */
-export interface SavedCluster {
-  readonly metadata: MetadataState;
+export interface SavedCluster extends Pick<BackupContents, 'allTopics' | 'metadata'> {
+  /** Whether the backup has no later state of a topic. */
+  isLastStateWith(topicId: string): Promise<boolean>;
   /** Reads a topic that brokers write, partition by partition. */
   recordsOf(topic: string): AsyncIterable<{ readonly key: Uint8Array | null; readonly value: Uint8Array | null }>;
 }
 
 export function savedCluster(
-  metadata: MetadataState,
+  { metadata, allTopics, later }: BackupContents,
+  { untilMs }: BackupSelection,
   partitions: readonly RestoredPartition[],
-  compression: Compression,
+  { compression, store }: { readonly compression: Compression; readonly store: ObjectStore },
 ): SavedCluster {
   return {
     metadata,
+    allTopics,
+    isLastStateWith: (topicId) => isLastStateWith(store, topicId, untilMs, later.metadata[0]),
     async *recordsOf(name) {
       for (const { topic, log } of partitions) {
         if (topic !== name || log.isEmpty) continue;

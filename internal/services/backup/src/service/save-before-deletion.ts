@@ -19,12 +19,14 @@ const backoffMs = 500;
  * Uploads the records of topics that are about to be deleted. Every running broker takes part, because a restore also
  * needs the controller's metadata and the coordinators' group offsets. The topics still exist meanwhile, so after a
  * restart or a failover the new leader is asked. What is not confirmed in time is logged.
+ *
+ * @returns whether everything was confirmed
  */
 export async function saveBeforeDeletion(
   topics: readonly Topic[],
   timeoutMs: number,
   { clock, logger, metadata, flush }: DeletionDependencies,
-): Promise<void> {
+): Promise<boolean> {
   const savedKeys = new Set<string>();
   const flushedBrokers = new Set<number>();
   const findUnsaved = () => partitionsOf(topics, metadata()).filter(({ key }) => !savedKeys.has(key));
@@ -51,11 +53,12 @@ export async function saveBeforeDeletion(
       await delay(clock, backoffMs, signal).catch(() => {});
     }
   });
-  if (isDone()) return;
+  if (isDone()) return true;
   logger.warn(
     { partitions: nameMany(findUnsaved().map(({ name }) => name)), brokers: findUnflushed() },
     'deleting topics before the backup has confirmed their newest records',
   );
+  return false;
 }
 
 /** The current partitions of those topics that still exist. */

@@ -13,7 +13,7 @@ export interface RunningBackup {
   /** The location that tools compare between brokers. */
   readonly address: () => string;
   readonly partitions: ServiceContext['partitions'];
-  readonly saveBeforeDeletion: (topics: readonly Topic[], timeoutMs: number) => Promise<void>;
+  readonly saveBeforeDeletion: (topics: readonly Topic[], timeoutMs: number) => Promise<boolean>;
 }
 
 /** Records are saved after this time without a controller. A read takes two round trips between brokers. */

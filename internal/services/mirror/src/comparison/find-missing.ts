@@ -16,7 +16,7 @@ import { uncoveredPatterns } from '../definition/name-patterns.ts';
 import type { MirrorDependencies, Missing, ReportedPartition } from '../ports/dependencies.ts';
 import { unsharedLosses } from '../returning/find-returning.ts';
 import type { SourceTopic } from '../source/source-cluster.ts';
-import { identityProblem, isOwn, remoteSettings } from '../topics/plan-topics.ts';
+import { identityProblem, isOverridden, isOwn, remoteSettings } from '../topics/plan-topics.ts';
 import { keepingMore, retentionSettings } from '../topics/retention.ts';
 import { isStopping, topicMarks, unknownTopicId } from '../topics/topic-marks.ts';
 import { allowEveryoneSetting, type SourceState } from './read-source.ts';
@@ -209,7 +209,7 @@ function compareSettings({ name: topic, configs }: Topic, source: SourceState, t
       difference('settings', `${describe(name)}, so the copy keeps fewer records`, { topic }),
     ),
     ...[...new Set(names)]
-      .filter((name) => !isOwn(name) && differs(name))
+      .filter((name) => !isOwn(name) && !isOverridden(name, configs) && differs(name))
       .map((name) =>
         follows
           ? named('settings', name, target.isSetting(name, there.effective.get(name) ?? '') ? undefined : refusedValue)

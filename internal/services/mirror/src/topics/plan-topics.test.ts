@@ -62,3 +62,17 @@ it('does not lower min.insync.replicas to a default of the source cluster', () =
   expect(withoutLowerMinIsr({ configured, own: configured }, 2, 3)).toEqual(configured);
   expect(withoutLowerMinIsr(inherited, 2, 1)).toEqual(configured);
 });
+
+it('copies the protection from deletion, and neither lifts it nor undoes a lifting', () => {
+  const key = 'streambus.deletion.protection';
+  const settings = (value?: string) => new Map(value === undefined ? [] : [[key, value]]);
+  const changes = (here?: string, there?: string) =>
+    changedSettings(
+      settings(here),
+      copiedSettings(settings(there), 1, () => true),
+    );
+  expect(changes(undefined, 'true')).toEqual([{ operation: 'set', key, value: 'true' }]);
+  expect(
+    [changes('true'), changes('true', 'false'), changes('false', 'true'), changes(undefined, 'false')].flat(),
+  ).toEqual([]);
+});

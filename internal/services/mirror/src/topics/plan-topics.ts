@@ -1,4 +1,5 @@
 import { type ConfigureTopicCommand, type ConfigValues, hasRemoteStorage, type Topic } from '@streambus/metadata';
+import { isProtected, protectionKey } from '@streambus/metadata/internal';
 import { kindOfSetting } from '@streambus/service/inventory';
 import { copyAgainAdvice } from '../ports/advice.ts';
 import type { SourceSettings, SourceTopic } from '../source/source-cluster.ts';
@@ -97,7 +98,7 @@ export function copiedSettings(
   isAllowed: (name: string, value: string) => boolean,
 ): Readonly<Record<string, string>> {
   const own = [...settings].filter(([name, value]) => {
-    if (isOwn(name)) return false;
+    if (isOwn(name) || (name === protectionKey && !isProtected(settings))) return false;
     // A value above the replication factor would make the topic refuse all records.
     if (name === 'min.insync.replicas' && Number(value) > replicationFactor) return false;
     return isAllowed(name, value);
@@ -119,6 +120,14 @@ export function withoutLowerMinIsr(
   return isLower ? new Map([...configured].filter(([key]) => key !== name)) : configured;
 }
 
+/**
+ * A copy inherits the protection from deletion only while it has no value for it. So a mistake in the source cluster
+ * cannot expose the copy, and an operator can lift the protection to copy the topic again.
+ */
+export function isOverridden(name: string, present: ConfigValues): boolean {
+  return name === protectionKey && present.has(name);
+}
+
 /** Returns the changes that give a topic these settings, leaving its mirror settings alone. */
 export function changedSettings(
   present: ReadonlyMap<string, string>,
@@ -130,5 +139,5 @@ export function changedSettings(
       present.get(key) === value ? [] : [{ operation: 'set', key, value } as const],
     ),
     ...gone.map((key) => ({ operation: 'delete', key }) as const),
-  ];
+  ].filter(({ key }) => !isOverridden(key, present));
 }

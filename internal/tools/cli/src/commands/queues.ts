@@ -9,6 +9,7 @@ import { defineJobs } from './queues/jobs.ts';
 import { defineHolds, defineKeys } from './queues/keys.ts';
 import { defineSchedule } from './queues/schedule.ts';
 import { defineShow } from './queues/show-job.ts';
+import { defineDelete } from './topics/delete.ts';
 
 const examples = `
 Examples:
@@ -20,7 +21,7 @@ Examples:
   streambus queues keys mails                  which keys have a backlog
   streambus queues retry mails --all
   streambus queues pause mails
-  streambus topics delete mails                deletes the queue`;
+  streambus queues delete mails`;
 
 /** `streambus queues …`: job queues. */
 export function define(command: Command, context: CliContext): void {
@@ -38,6 +39,7 @@ export function define(command: Command, context: CliContext): void {
   defineChange(command.command('cancel'), context, 'cancel');
   defineChange(command.command('discard'), context, 'discard');
   defineEmpty(command.command('empty'), context);
+  defineDelete(command.command('delete'), context, 'queue');
   definePause(command.command('pause'), context, true);
   definePause(command.command('resume'), context, false);
   defineRateLimit(command.command('rate-limit'), context);

@@ -2,26 +2,19 @@ import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
 import { readConnection } from '../client/connection.ts';
-import { requireSameTopics } from '../client/same-topics.ts';
-import {
-  createTopics,
-  deleteTopics,
-  findMissingTopics,
-  listTopics,
-  type RefusedTopic,
-  refusedError,
-} from '../client/topics/topic-changes.ts';
+import { createTopics, listTopics, type RefusedTopic, refusedError } from '../client/topics/topic-changes.ts';
 import { type DescribedTopic, describeTopic, type TopicDescription } from '../client/topics/topic-description.ts';
 import { createTransport } from '../client/transport.ts';
 import { addAliases } from '../options/kafka-options.ts';
 import { countOption } from '../options/options.ts';
 import { addTopicArgument, type TopicOption, theTopics } from '../options/topic-argument.ts';
-import { type ConfirmOption, confirmOnTerminal } from '../output/confirm.ts';
 import { printResult } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
 import { advise } from '../output/warning.ts';
 import { defineAlter } from './topics/alter.ts';
 import { addConfigOption, type ConfigOption, settingsError, warnOfIdleValidation } from './topics/config-option.ts';
+import { defineDelete } from './topics/delete.ts';
+import { warnOfSingleReplica } from './topics/single-replica.ts';
 
 const examples = `
 Examples:
@@ -29,16 +22,13 @@ Examples:
   streambus topics list
   streambus topics describe orders --json
   streambus topics alter orders --partitions 12
+  streambus topics alter payments --config streambus.deletion.protection=true
   streambus topics delete orders`;
 
 interface CreateOptions extends CommonOptions, TopicOption, ConfigOption {
   readonly partitions?: number;
   readonly replicas?: number;
   readonly ifNotExists?: true;
-}
-
-interface DeleteOptions extends CommonOptions, TopicOption, ConfirmOption {
-  readonly ifExists?: true;
 }
 
 /** `streambus topics …`: what a cluster keeps. */
@@ -48,7 +38,7 @@ export function define(command: Command, context: CliContext): void {
   defineList(command.command('list'), context);
   defineDescribe(command.command('describe'), context);
   defineAlter(command.command('alter'), context);
-  defineDelete(command.command('delete'), context);
+  defineDelete(command.command('delete'), context, 'topic');
 }
 
 function defineCreate(command: Command, context: CliContext): void {
@@ -93,6 +83,8 @@ async function create(names: readonly string[], options: CreateOptions, context:
     .map((topic) => ({ topic, created: [...known, ...refused].every((each) => each.topic !== topic) }));
   const lines = results.map(({ topic, created: isNew }) => `${isNew ? 'created' : 'kept'} ${topic}\n`);
   printResult(context, options, results, lines.join(''));
+  const added = results.flatMap(({ topic, created }) => (created ? topic : []));
+  await warnOfSingleReplica(context, transport, added, options);
   if (failed.length > 0) throw settingsError(refusedError('create', failed, ''), options);
 }
 
@@ -129,46 +121,6 @@ function defineDescribe(command: Command, context: CliContext): void {
       'SB_PARTIAL_RESULT',
     );
   });
-}
-
-function defineDelete(command: Command, context: CliContext): void {
-  command.description('delete topics and all their records');
-  addTopicArgument(command, { several: true });
-  command
-    .option('--if-exists', 'succeed if a topic does not exist')
-    .option('--yes', 'do not ask for confirmation on a terminal');
-  addCommonOptions(command);
-  command.action((names: readonly string[], options: DeleteOptions) =>
-    deleteAll([...new Set(theTopics(names, options))], options, context),
-  );
-}
-
-/** Deletes nothing unless every topic exists. */
-async function deleteAll(names: readonly string[], options: DeleteOptions, context: CliContext): Promise<void> {
-  const transport = createTransport(await readConnection(options, context), `cannot delete ${names.join(', ')}`, {
-    needsConfirmation: options.ifExists,
-  });
-  const isGone = ({ error }: RefusedTopic): boolean =>
-    options.ifExists === true && error === 'UNKNOWN_TOPIC_OR_PARTITION';
-  const missing = await findMissingTopics(transport, names);
-  const problems = missing.filter((topic) => !isGone(topic));
-  const consequence = names.length > 1 ? '; nothing was deleted' : '';
-  if (problems.length > 0) throw refusedError('delete', problems, consequence);
-  const present = names.filter((name) => missing.every(({ topic }) => topic !== name));
-  const confirm = () => confirmOnTerminal(context, options, present, (what) => `Delete ${what} with all records?`);
-  await requireSameTopics(
-    transport,
-    present.map((topic) => ({ topic })),
-    confirm,
-  );
-  const refused = await deleteTopics(transport, present);
-  const failed = refused.filter((topic) => !isGone(topic));
-  const results = names
-    .filter((name) => failed.every(({ topic }) => topic !== name))
-    .map((topic) => ({ topic, deleted: [...missing, ...refused].every((each) => each.topic !== topic) }));
-  const lines = results.map(({ topic, deleted: was }) => `${was ? 'deleted' : 'there was no'} ${topic}\n`);
-  printResult(context, options, results, lines.join(''));
-  if (failed.length > 0) throw refusedError('delete', failed, '');
 }
 
 /** Leaders that did not report the offsets of their partitions. */

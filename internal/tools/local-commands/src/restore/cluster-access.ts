@@ -14,6 +14,14 @@ export interface ClusterAccess extends AsyncDisposable {
   readonly link: ClusterLink;
 }
 
+/** Both ends of a copy. */
+export interface Clusters {
+  readonly source: ClusterAccess;
+  readonly target: ClusterAccess;
+  readonly signal: AbortSignal;
+  readonly clock: Clock;
+}
+
 const never = 2 ** 31 - 1;
 
 /** Connects to the cluster that the command line names. */

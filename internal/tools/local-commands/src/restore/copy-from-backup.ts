@@ -3,17 +3,20 @@ import { CliError, type ClientConnection } from '@streambus/cli';
 import { requestProducerId } from '@streambus/client/tools';
 import { listPending } from '@streambus/delays';
 import { createCompression, delaysTopicName, isInternalTopic, schemasTopicName } from '@streambus/kafka';
+import type { Topic } from '@streambus/metadata';
 import type { ObjectStore } from '@streambus/object-store';
-import { assert, type Clock, createLimiter, rethrowProgrammingError, toError } from '@streambus/runtime';
+import { assert, createLimiter, rethrowProgrammingError, toError } from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
 import { createTemporaryDirectory } from '@streambus/supervisor';
 import type { BrokerLauncher } from '../base/context.ts';
-import { type ClusterAccess, openSaved, openTarget } from './cluster-access.ts';
+import { advanceGroups } from './advance-groups.ts';
+import { type ClusterAccess, type Clusters, openSaved, openTarget } from './cluster-access.ts';
 import { findForeignIds, readSchemas, requireSameSchemas } from './compare-schemas.ts';
 import { type GroupPositions, readGroups, writeGroup } from './copy-groups.ts';
+import { copyJobs } from './copy-jobs.ts';
 import { type CopiedPartition, copyPartition } from './copy-records.ts';
 import { NewTopic } from './new-topic.ts';
-import { planTopic, type TopicPlan } from './plan-topic.ts';
+import { planQueue, planTopic, type TopicPlan } from './plan-topic.ts';
 import { type RestoreContext, restoreDirectory } from './restore-directory.ts';
 import { describeKind, type RestoredKind } from './restored-kinds.ts';
 import { kindsOfCopy } from './uncopied-kinds.ts';
@@ -27,6 +30,8 @@ export interface CopySelection extends BackupSelection {
   readonly acceptLoss: boolean;
   /** False: the new topics keep their records regardless of age and size. Default true. */
   readonly hasRetention?: boolean | undefined;
+  /** True: the topic is a queue, and only its unfinished jobs are copied, to a queue that may exist. Default false. */
+  readonly asJobs?: boolean | undefined;
 }
 
 export interface CopiedTopic {
@@ -49,13 +54,6 @@ export interface Copy {
   readonly kinds: readonly RestoredKind[];
   /** What the copies lack of the backup, as sentences. */
   readonly notes: readonly string[];
-}
-
-interface Clusters {
-  readonly source: ClusterAccess;
-  readonly target: ClusterAccess;
-  readonly signal: AbortSignal;
-  readonly clock: Clock;
 }
 
 /** Limit on partitions that are copied concurrently. */
@@ -85,9 +83,10 @@ export async function copyFromBackup(
     await using target = openTarget(connection);
     // A wrong address or name should not cost a whole download.
     const existing = new Set((await target.admin.topics()).map(({ name }) => name));
-    requireNew(existing, [selection.as ?? selection.topic]);
+    const taken = selection.asJobs ? new Set<string>() : existing;
+    requireNew(taken, [selection.as ?? selection.topic]);
     const dataDir = `${directory.path}/data`;
-    let saved: Awaited<ReturnType<typeof readSaved>> | undefined;
+    let saved: Saved | undefined;
     const inspect = async (cluster: SavedCluster): Promise<void> => {
       saved = await readSaved(cluster, selection.topic);
     };
@@ -102,26 +101,42 @@ export async function copyFromBackup(
     }
     await using source = await openSaved(dataDir, selection.nodeId, { clock, random, runBroker });
     requireNew(
-      existing,
+      taken,
       topics.map((topic) => selection.as ?? topic),
     );
-    const plans: TopicPlan[] = [];
-    for (const topic of topics) {
-      const wanted = { topic, name: selection.as ?? topic, replicas: report.replicas[topic] ?? 1 };
-      plans.push(
-        await planTopic({ ...wanted, hasRetention: selection.hasRetention ?? true }, report.inherited, source, target),
-      );
-    }
     const clusters = { source, target, signal, clock };
+    const queue = selection.asJobs ? saved.selected : undefined;
+    const { hasRetention = true } = selection;
+    const plan = (topic: string): Promise<TopicPlan> => {
+      const wanted = { topic, name: selection.as ?? topic, replicas: report.replicas[topic] ?? 1 };
+      return queue === undefined
+        ? planTopic({ ...wanted, hasRetention }, report.inherited, source, target)
+        : planQueue({ ...wanted, partitions: queue.partitions.length }, existing.has(wanted.name), clusters);
+    };
+    const plans: TopicPlan[] = [];
+    for (const topic of topics) plans.push(await plan(topic));
     // A copy of `_schemas` brings the schemas of all other topics.
     const ids = topics.includes(schemasTopicName) ? [] : await findForeignIds(plans, saved.schemas, clusters);
     if (!selection.acceptLoss) requireSameSchemas(ids);
-    const copied = await copyTopics(plans, clusters);
+    const { copied, lackingOfQueue, note } =
+      queue === undefined
+        ? await copyWithGroups(plans, saved, report, clusters)
+        : await copyQueue(plans, queue, clusters);
     const schemaIds = ids.map(({ id, topic }) => `id ${id} in ${topic}`);
     const isWholeCluster = selection.topic === undefined;
     const { problems } = report;
-    const kinds = await kindsOfCopy({ ...saved, plans, copied, problems, schemaIds, isWholeCluster, target });
-    return { report, copied, kinds, notes: kinds.filter(({ kind }) => kind !== 'records').flatMap(describeKind) };
+    const kinds = await kindsOfCopy({
+      ...saved,
+      plans,
+      copied,
+      lackingOfQueue,
+      problems,
+      schemaIds,
+      isWholeCluster,
+      target,
+    });
+    const notes = kinds.filter(({ kind }) => kind !== 'records').flatMap(describeKind);
+    return { report, copied, kinds, notes: notes.concat(note ?? []) };
   } catch (thrown) {
     if (signal.aborted && thrown === signal.reason) throw new CliError('CLI_FAILED', 'interrupted; nothing was copied');
     throw thrown;
@@ -130,14 +145,20 @@ export async function copyFromBackup(
   }
 }
 
+type Saved = Awaited<ReturnType<typeof readSaved>>;
+
 /** Reads the state that belongs to the copied topics, but that a copy does not bring. */
-async function readSaved({ metadata, recordsOf }: SavedCluster, topic: string | undefined) {
+async function readSaved({ metadata, allTopics, isLastStateWith, recordsOf }: SavedCluster, topic: string | undefined) {
   const isCopied = (topicId: string): boolean => {
     const name = metadata.topicNamesById.get(topicId);
     return name !== undefined && name === (topic ?? name);
   };
+  const selected = metadata.topics.get(topic ?? '');
   return {
     metadata,
+    allTopics,
+    selected,
+    isLastState: selected !== undefined && (await isLastStateWith(selected.topicId)),
     pending: await listPending(recordsOf(delaysTopicName), isCopied),
     schemas: await readSchemas(recordsOf(schemasTopicName)),
   };
@@ -146,12 +167,48 @@ async function readSaved({ metadata, recordsOf }: SavedCluster, topic: string | 
 function requireNew(existing: ReadonlySet<string>, names: readonly (string | undefined)[]): void {
   const taken = names.find((name) => name !== undefined && existing.has(name));
   if (taken === undefined) return;
-  throw new CliError('CLI_FAILED', `the cluster has a topic ${taken}; copy one topic with --topic and --as`);
+  throw new CliError(
+    'CLI_FAILED',
+    `the cluster has a topic ${taken}; copy one topic with --topic and --as, or the jobs of a queue with --topic and --jobs`,
+  );
 }
 
-async function copyTopics(plans: readonly TopicPlan[], clusters: Clusters): Promise<readonly CopiedTopic[]> {
-  const { source, target, signal } = clusters;
-  const groups = await readGroups(source);
+interface Outcome extends Pick<Copy, 'copied'> {
+  readonly lackingOfQueue?: readonly string[];
+  readonly note?: string | undefined;
+}
+
+async function copyQueue([plan]: readonly TopicPlan[], queue: Topic, clusters: Clusters): Promise<Outcome> {
+  assert(plan !== undefined, 'the selected queue has a plan');
+  const { jobs: records, lacking } = await copyJobs(plan, queue, clusters);
+  const copied = { topic: plan.topic, name: plan.name, records, groups: [], activeGroups: [], warnings: [] };
+  return { copied: [copied], lackingOfQueue: lacking };
+}
+
+async function copyWithGroups(
+  plans: readonly TopicPlan[],
+  { selected: topic, isLastState, allTopics }: Saved,
+  report: RestoreReport,
+  clusters: Clusters,
+): Promise<Outcome> {
+  const saved = await readGroups(clusters.source);
+  // An earlier state is restored to go back in time, and the groups go with it.
+  if (topic === undefined || !isLastState) return { copied: await copyTopics(plans, saved, clusters) };
+  const { groups, note } = await advanceGroups(
+    saved,
+    { ...report, topic, allTopics },
+    clusters.target,
+    clusters.signal,
+  );
+  return { copied: await copyTopics(plans, groups, clusters), note };
+}
+
+async function copyTopics(
+  plans: readonly TopicPlan[],
+  groups: readonly GroupPositions[],
+  clusters: Clusters,
+): Promise<readonly CopiedTopic[]> {
+  const { target, signal } = clusters;
   const copied: CopiedTopic[] = [];
   for (const plan of plans) {
     const { name, partitions, replicas, initial: config } = plan;

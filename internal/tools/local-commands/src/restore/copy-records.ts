@@ -123,7 +123,8 @@ export async function* readChunks(partition: number, startOffset: number, copy: 
   if (chunk.records.length > 0) yield chunk;
 }
 
-function sizeOf({ key, value, headers }: KafkaRecord): number {
+/** An upper bound for the encoded size of a record. */
+export function sizeOf({ key, value, headers }: KafkaRecord): number {
   const ofHeaders = headers.reduce(
     (sum, one) => sum + Buffer.byteLength(one.key) + (one.value?.length ?? 0) + overheadBytes,
     0,
@@ -168,7 +169,11 @@ function fetch(partition: number, fetchOffset: number, { source, plan: { topic }
 }
 
 /** @returns the offset of the first record */
-function produce(index: number, records: Uint8Array, { target, plan: { name }, signal }: RecordCopy): Promise<number> {
+export function produce(
+  index: number,
+  records: Uint8Array,
+  { target, plan: { name }, signal }: Pick<RecordCopy, 'plan' | 'signal' | 'target'>,
+): Promise<number> {
   const what = `write to ${name}-${index}`;
   const timeoutMs = Math.ceil(target.settings.requestTimeoutMs / 2);
   const request = {

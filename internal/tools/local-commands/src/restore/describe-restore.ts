@@ -69,7 +69,7 @@ export function startSettings(saved: Readonly<Record<string, string>>, replicas:
 }
 
 /** The output of a copy into a running cluster. */
-export function describeCopy(report: RestoreReport, { copied, notes }: Omit<Copy, 'report'>): string {
+export function describeCopy(report: RestoreReport, { copied, notes }: Omit<Copy, 'report'>, unit: string): string {
   const [first] = copied;
   if (first === undefined) return formatVerdict(`copied nothing: the backup is ${resultOf(report)}`, faultsOf(report));
   const records = copied.reduce((sum, topic) => sum + topic.records, 0);
@@ -77,7 +77,7 @@ export function describeCopy(report: RestoreReport, { copied, notes }: Omit<Copy
   const warnings = copied
     .flatMap((topic) => topic.warnings)
     .map((warning) => `${warning}; to keep them, restore the topic again with --no-retention`);
-  return formatVerdict(`copied ${records} records of ${what}, ${resultOf(report)}`, [
+  return formatVerdict(`copied ${records} ${unit} of ${what}, ${resultOf(report)}`, [
     ...faultsOf(report),
     ...warnings,
     ...notes,

@@ -2,7 +2,8 @@ import type { ConfigValue } from '@streambus/client';
 import { ClientError, createTopics, valueAt, withRetries } from '@streambus/client/admin';
 import type { ClusterLink } from '@streambus/client/tools';
 import { schemasTopicName } from '@streambus/kafka';
-import type { ClusterAccess } from './cluster-access.ts';
+import { protectionKey } from '@streambus/metadata/internal';
+import type { ClusterAccess, Clusters } from './cluster-access.ts';
 
 type Settings = Readonly<Record<string, string>>;
 
@@ -41,14 +42,23 @@ const permissive: Settings = {
   'message.timestamp.before.max.ms': maxLong,
   'message.timestamp.after.max.ms': maxLong,
 };
-/** These are off by default, and are set only after the copy. */
-const deferred = ['confluent.key.schema.validation', 'confluent.value.schema.validation', 'streambus.delay.enable'];
+/** These are off by default, and are set only after the copy. An incomplete copy must stay deletable. */
+const deferred = [
+  'confluent.key.schema.validation',
+  'confluent.value.schema.validation',
+  'streambus.delay.enable',
+  protectionKey,
+];
 /** If the saved topic inherited one of these, a different default of the target cluster could delete its records. */
 const deleting = ['cleanup.policy', 'retention.ms', 'retention.bytes', 'delete.retention.ms', 'min.compaction.lag.ms'];
 const retentionKeys = ['retention.ms', 'retention.bytes'];
 const remoteKey = 'remote.storage.enable';
 /** The value of `local.retention.*` that is valid with any retention. */
 const sameAsTotal = '-2';
+/** The state of a mirror refers to offsets. */
+const mirrorSetting = /^(mirror\.name$|streambus\.mirror\.)/;
+/** As a queue, a copy of all records would run finished jobs. */
+const queueSetting = /^streambus\.queue\./;
 const maxBatchBytes = 512 * 1024;
 
 /**
@@ -69,7 +79,7 @@ export async function planTopic(
   const { replicas, settings, effective, notes, remoteNote } = await negotiate(
     target.link,
     { ...wanted, partitions },
-    ownSettings(saved),
+    ownSettings(saved, mirrorSetting, queueSetting),
   );
   if (!wanted.hasRetention) {
     const had = retentionKeys.map((key) => `${key}=${saved.get(key)?.value}`).join(' ');
@@ -99,7 +109,6 @@ export async function planTopic(
     ([key]) => effective.size === 0 || effective.has(key),
   );
   const changed = [...overrides.map(([key]) => key), ...deferred.filter((key) => key in settings)];
-  const limits = ['max.message.bytes', 'segment.bytes'].map((key) => Number(saved.get(key)?.value ?? Infinity) / 2);
   return {
     topic,
     name,
@@ -108,10 +117,43 @@ export async function planTopic(
     initial: Object.fromEntries([...Object.entries(settings).filter(([key]) => !changed.includes(key)), ...overrides]),
     final: Object.fromEntries(changed.map((key) => [key, settings[key]])),
     retention: retentionOf((key) => settings[key] ?? saved.get(key)?.value ?? ''),
-    batchBytes: Math.min(maxBatchBytes, ...limits),
+    batchBytes: batchBytesOf(saved),
     notes,
     remoteNote,
   };
+}
+
+/**
+ * Like {@link planTopic}, for a queue that gets the saved jobs as new ones, and so has its final settings from the start.
+ *
+ * @param exists - whether the target cluster has a topic with the name, which then stays as it is
+ */
+export async function planQueue(
+  wanted: Pick<TopicPlan, 'name' | 'partitions' | 'replicas' | 'topic'>,
+  exists: boolean,
+  { source, target }: Pick<Clusters, 'source' | 'target'>,
+): Promise<TopicPlan> {
+  const saved = await source.admin.config({ topic: wanted.topic });
+  const own = ownSettings(saved, mirrorSetting);
+  const { replicas, settings, notes, remoteNote } = exists
+    ? { replicas: wanted.replicas, settings: own, notes: [], remoteNote: undefined }
+    : await negotiate(target.link, wanted, own);
+  const retention = { ms: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY };
+  return {
+    ...wanted,
+    replicas,
+    initial: settings,
+    final: {},
+    retention,
+    batchBytes: batchBytesOf(saved),
+    notes,
+    remoteNote,
+  };
+}
+
+function batchBytesOf(saved: ReadonlyMap<string, ConfigValue>): number {
+  const limits = ['max.message.bytes', 'segment.bytes'].map((key) => Number(saved.get(key)?.value ?? Infinity) / 2);
+  return Math.min(maxBatchBytes, ...limits);
 }
 
 /**
@@ -143,16 +185,15 @@ function retentionOf(setting: (key: string) => string): TopicPlan['retention'] {
   return { ms: limit('retention.ms'), bytes: limit('retention.bytes') };
 }
 
-/** Omits the settings of mirrors and queues, whose state refers to offsets. As a queue, the copy would run finished jobs. */
-function ownSettings(saved: ReadonlyMap<string, ConfigValue>): Record<string, string> {
+function ownSettings(saved: ReadonlyMap<string, ConfigValue>, ...omitted: readonly RegExp[]): Record<string, string> {
   const settings: Record<string, string> = {};
   for (const [key, { isSet, value }] of saved) {
-    if (isSet && value !== null && !/^(mirror\.name$|streambus\.(mirror|queue)\.)/.test(key)) settings[key] = value;
+    if (isSet && value !== null && !omitted.some((pattern) => pattern.test(key))) settings[key] = value;
   }
   return settings;
 }
 
-/** Falls back to fewer replicas and no remote storage if the target cluster lacks them. */
+/** Falls back to fewer replicas, no protection and no remote storage if the target cluster lacks them. */
 async function negotiate(
   link: ClusterLink,
   { name, partitions, replicas: wantedReplicas }: Pick<TopicPlan, 'name' | 'partitions' | 'replicas'>,
@@ -169,7 +210,10 @@ async function negotiate(
     } catch (thrown) {
       if (!(thrown instanceof ClientError)) throw thrown;
       if (thrown.kafkaError === 'INVALID_REPLICATION_FACTOR' && replicas > 1) replicas--;
-      else if (thrown.kafkaError === 'INVALID_CONFIG' && settings[remoteKey] === 'true') {
+      else if (protectionKey in settings && thrown.kafkaMessage?.includes(protectionKey)) {
+        delete settings[protectionKey];
+        notes.push(`${name} has no ${protectionKey}, because the target cluster does not support it`);
+      } else if (thrown.kafkaError === 'INVALID_CONFIG' && settings[remoteKey] === 'true') {
         delete settings[remoteKey];
         remoteNote = `${name} has no ${remoteKey}, so all its records stay on the disks: ${thrown.kafkaMessage}`;
       } else throw thrown;

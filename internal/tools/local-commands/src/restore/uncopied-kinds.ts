@@ -17,6 +17,8 @@ export interface FinishedCopy {
     readonly groups: readonly string[];
     readonly activeGroups: readonly string[];
   }[];
+  /** Set with `--jobs`: what the queue lacks. */
+  readonly lackingOfQueue: readonly string[] | undefined;
   /** The losses of the backup. */
   readonly problems: readonly string[];
   /** The schema ids in the records that the target does not have with the same schema. */
@@ -60,10 +62,15 @@ const findLacking: Readonly<Record<MirroredKind, (copy: FinishedCopy) => Lacking
     items: isWholeCluster ? [...metadata.resourceConfigs.clientMetrics.keys()] : [],
     remedy: 'create them again',
   }),
-  queues: ({ metadata, plans }) => ({
-    items: plans.map(({ topic }) => topic).filter((topic) => isQueue(metadata.topics.get(topic)?.configs ?? new Map())),
-    remedy: `their copies are ordinary topics without the states of jobs; to get a queue back, ${viaBroker} mirror the queue from it`,
-  }),
+  queues: ({ metadata, plans, lackingOfQueue }) =>
+    lackingOfQueue
+      ? { items: lackingOfQueue }
+      : {
+          items: plans
+            .map(({ topic }) => topic)
+            .filter((topic) => isQueue(metadata.topics.get(topic)?.configs ?? new Map())),
+          remedy: `their copies are ordinary topics without the states of jobs; --topic with --jobs restores the unfinished jobs. To get a queue back with all states, ${viaBroker} mirror the queue from it`,
+        },
   schedule: ({ pending }) => ({ items: pending.schedules.map(({ name }) => name), remedy: 'create them again' }),
   delayed: ({ metadata, pending }) => ({
     items: Array.from(

@@ -50,7 +50,9 @@ export * from './offsets.ts';
 export * from './partitions.ts';
 export * from './progress.ts';
 export {
+  callQueue,
   describeQueue,
+  findQueue,
   listQueues,
   type QueueDescription,
   type RateLimit,

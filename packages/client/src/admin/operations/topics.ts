@@ -65,6 +65,18 @@ export async function deleteTopics(
   return errorsByTopic(names, responses, (name) => `cannot delete the topic ${name}`);
 }
 
+/** Like {@link deleteTopics}, and also returns the response's `backup`, which is empty unless the broker supports it. */
+export async function deleteTopicsWithBackup(
+  transport: AdminTransport,
+  names: readonly string[],
+  { timeoutMs = defaultTimeoutMs }: Pick<ChangeOptions, 'timeoutMs'> = {},
+): Promise<{ readonly errors: Errors<string>; readonly backup: string }> {
+  if (names.length === 0) return { errors: new Map(), backup: '' };
+  const request = { topics: names.map((name) => ({ name })), topicNames: names, timeoutMs, includeBackup: true };
+  const { responses, backup = '' } = await transport.call('controller', apis.deleteTopics, request);
+  return { errors: errorsByTopic(names, responses, (name) => `cannot delete the topic ${name}`), backup };
+}
+
 /** Deletes topics only while they have these ids. Needs Kafka 2.8. @returns the errors by name */
 export async function deleteTopicsById(
   transport: AdminTransport,

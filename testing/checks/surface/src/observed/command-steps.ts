@@ -77,6 +77,7 @@ const queues: readonly Step[] = [
   ...json('queues retry mails failed-1', 'queues discard mails failed-2', 'queues promote mails delayed-1'),
   ...json('queues cancel mails delayed-2', 'queues cancel mails missing', 'queues retry mails --all'),
   ...json('queues resume mails', 'queues rate-limit mails --remove', 'queues empty mails --yes'),
+  ...json('queues delete missing --if-exists'),
   ...json('queues add reports {} --key tenant --priority high --keep 1h', 'queues keys reports'),
   ...json('queues schedule reports sync --every 1d --id sync --key tenant', 'queues holds hooks'),
   ...json(
@@ -102,7 +103,19 @@ const transactions = json('transactions list', 'transactions describe open', 'tr
 
 const access: readonly Step[] = [
   ...json('users add ann --new-password-file password --iterations 4096', 'users list'),
-  ...json('acls add ann --allow read,write --topic orders', 'acls list'),
+  ...json('acls add ann --allow read,write --topic orders', 'acls list', 'acls export'),
+  {
+    line: 'acls import - --json',
+    input: JSON.stringify({
+      principal: 'User:ann',
+      permission: 'allow',
+      operation: 'read',
+      resourceType: 'group',
+      pattern: 'literal',
+      resourceName: 'ann',
+      host: '*',
+    }),
+  },
   ...json('acls remove ann --dry-run'),
   ...json('acls remove ann --allow write --topic orders', 'acls remove ann --yes'),
   ...json('quotas add ann --producer-byte-rate 1000000', 'quotas list', 'quotas remove ann', 'users remove ann --yes'),

@@ -1,10 +1,10 @@
 import {
   createTopics as create,
   createPartitions,
+  deleteTopicsWithBackup,
   type Errors,
   kafkaErrorOf,
   readMetadata,
-  deleteTopics as remove,
 } from '@streambus/client/admin';
 import type { Operation } from '@streambus/security';
 import { CliError } from '../../base/errors.ts';
@@ -63,12 +63,13 @@ export async function createTopics(
   return refusedOf((await create(transport, topics, { timeoutMs, validateOnly })).errors, 'create', transport.user);
 }
 
-/** Deletes topics. @returns the topics that the broker refused to delete */
+/** Deletes topics. @returns the topics that the broker refused to delete, and what it says of the backup */
 export async function deleteTopics(
   transport: CommandTransport,
   names: readonly string[],
-): Promise<readonly RefusedTopic[]> {
-  return refusedOf(await remove(transport, names, { timeoutMs }), 'delete', transport.user);
+): Promise<{ readonly refused: readonly RefusedTopic[]; readonly backup: string }> {
+  const { errors, backup } = await deleteTopicsWithBackup(transport, names, { timeoutMs });
+  return { refused: refusedOf(errors, 'delete', transport.user), backup };
 }
 
 /** Increases the partition count of each topic, or only validates the change. @throws CliError with the first error */

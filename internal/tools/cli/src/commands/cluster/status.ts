@@ -3,6 +3,7 @@ import { manualPage } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
+import { formatBackups, readRunningBackups } from '../../client/backup-status.ts';
 import { formatBrokerProblems, readBrokerProblems } from '../../client/broker-problems.ts';
 import { findTightBudgets, formatBudgets } from '../../client/budgets.ts';
 import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
@@ -41,14 +42,15 @@ async function showStatus(options: StatusOptions, context: CliContext): Promise<
   const { transport, cluster, isBootstrapIsolated } = await reachCluster(connection, 'cannot describe the cluster');
   const listenerProblem = compareListeners(await readListeners(transport))?.message ?? null;
   // Together, so that a silent broker delays the status only once.
-  const [health, { budgets, unknown: unknownBudgets }, misspelledSettings, { disks, unknown: unknownDisks }] =
+  const [health, { budgets, unknown: unknownBudgets }, misspelledSettings, { disks, unknown: unknownDisks }, backups] =
     await Promise.all([
       readBrokerProblems(connection, cluster),
       findTightBudgets(transport, cluster.brokers),
       readNearMisses(transport, cluster.brokers),
       readDisks(transport, cluster.brokers),
+      readRunningBackups(transport, cluster.brokers),
     ]);
-  const status = { ...cluster, ...health, listenerProblem, budgets, disks, misspelledSettings };
+  const status = { ...cluster, ...health, listenerProblem, budgets, disks, backups, misspelledSettings };
   const sections = [
     formatCluster(cluster, health.brokerProblems),
     formatBrokerProblems(health),
@@ -59,6 +61,7 @@ async function showStatus(options: StatusOptions, context: CliContext): Promise<
     // Without any report, the cluster may be of an earlier version, or Apache Kafka.
     formatUnknownDisks(disks.length === 0 ? [] : unknownDisks),
     formatBudgets(budgets),
+    formatBackups(backups),
     formatNearMisses(misspelledSettings ?? []),
   ];
   printResult(context, options, status, sections.join(''));

@@ -10,6 +10,7 @@ import { createTransport } from '../../client/transport.ts';
 import { countOption } from '../../options/options.ts';
 import { printResult } from '../../output/result.ts';
 import { addConfigOption, type ConfigOption, settingsError } from '../topics/config-option.ts';
+import { warnOfSingleReplica } from '../topics/single-replica.ts';
 
 interface CreateOptions extends CommonOptions, ConfigOption {
   readonly partitions: number;
@@ -41,5 +42,6 @@ export function defineCreate(command: Command, context: CliContext): void {
       await withQueue(options, context, { queue, what, operation: 'describe' }, (own) => describeQueue(own, queue));
     }
     printResult(context, options, { name: queue, created }, `${created ? 'created' : 'kept'} queue ${queue}\n`);
+    if (created) await warnOfSingleReplica(context, transport, [queue], options);
   });
 }

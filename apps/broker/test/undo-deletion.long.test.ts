@@ -1,0 +1,2 @@
+process.env['TEST_FULL'] = 'true';
+await import('./undo-deletion.test.ts');

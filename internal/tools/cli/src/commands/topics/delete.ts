@@ -1,0 +1,109 @@
+import { describeConfigs, readMetadata } from '@streambus/client/admin';
+import { describeProtection, isProtected, protectionKey } from '@streambus/metadata/internal';
+import type { Command } from 'commander';
+import type { CliContext } from '../../base/context.ts';
+import { readBackups } from '../../client/backup-status.ts';
+import { brokerTimeoutMs } from '../../client/broker-problems.ts';
+import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
+import { readConnection } from '../../client/connection.ts';
+import { requireSameTopics } from '../../client/same-topics.ts';
+import { deleteTopics, findMissingTopics, type RefusedTopic, refusedError } from '../../client/topics/topic-changes.ts';
+import { type CommandTransport, createTransport } from '../../client/transport.ts';
+import { addTopicArgument, type TopicOption, theTopics } from '../../options/topic-argument.ts';
+import { type ConfirmOption, confirmOnTerminal } from '../../output/confirm.ts';
+import { printResult } from '../../output/result.ts';
+import { warn } from '../../output/warning.ts';
+import { describeRisk, describeUnsaved, resolveBackup } from './deletion-backup.ts';
+
+interface DeleteOptions extends CommonOptions, TopicOption, ConfirmOption {
+  readonly ifExists?: true;
+}
+
+type Kind = 'topic' | 'queue';
+
+/** `streambus topics delete`, and `streambus queues delete`, which refuses other topics. */
+export function defineDelete(command: Command, context: CliContext, kind: Kind): void {
+  command.description(`delete ${kind}s and all their ${contentOf(kind)}`);
+  if (kind === 'queue') command.argument('<QUEUE...>', 'names of the queues');
+  else addTopicArgument(command, { several: true });
+  command
+    .option('--if-exists', `succeed if a ${kind} does not exist`)
+    .option('--yes', 'do not ask for confirmation on a terminal');
+  addCommonOptions(command);
+  command.action((names: readonly string[], options: DeleteOptions) =>
+    deleteAll(kind, [...new Set(theTopics(names, options))], options, context),
+  );
+}
+
+const contentOf = (kind: Kind): string => (kind === 'queue' ? 'jobs' : 'records');
+
+/** Deletes nothing unless every topic exists, and none is known to be protected. */
+async function deleteAll(
+  kind: Kind,
+  names: readonly string[],
+  options: DeleteOptions,
+  context: CliContext,
+): Promise<void> {
+  const transport = createTransport(await readConnection(options, context), `cannot delete ${names.join(', ')}`, {
+    needsConfirmation: options.ifExists,
+    brokerTimeoutMs,
+  });
+  const isGone = ({ error }: RefusedTopic): boolean =>
+    options.ifExists === true && error === 'UNKNOWN_TOPIC_OR_PARTITION';
+  const missing = await findMissingTopics(transport, names);
+  const present = names.filter((name) => missing.every(({ topic }) => topic !== name));
+  const willAsk = options.yes !== true && context.stdin.isTTY === true && present.length > 0;
+  const problems = [
+    ...missing.filter((topic) => !isGone(topic)),
+    ...(kind === 'queue' ? await findOrdinary(transport, present) : []),
+    // Otherwise the broker's own refusal is early enough.
+    ...(willAsk || present.length > 1 ? await findProtected(transport, present) : []),
+  ];
+  if (problems.length > 0) throw refusedError('delete', problems, names.length > 1 ? '; nothing was deleted' : '');
+  const confirm = async (): Promise<void> => {
+    if (willAsk) await printRisk(transport, present, context);
+    await confirmOnTerminal(context, options, present, (what) => `Delete ${what} with all ${contentOf(kind)}?`);
+  };
+  await requireSameTopics(
+    transport,
+    present.map((topic) => ({ topic })),
+    confirm,
+  );
+  const { refused, backup: reported } = await deleteTopics(transport, present);
+  const failed = refused.filter((topic) => !isGone(topic));
+  const deleted = present.filter((name) => refused.every(({ topic }) => topic !== name));
+  const backup = deleted.length === 0 ? 'none' : await resolveBackup(transport, reported);
+  const results = names
+    .filter((name) => failed.every(({ topic }) => topic !== name))
+    .map((topic) =>
+      deleted.includes(topic)
+        ? { topic, deleted: true, ...(backup !== 'none' && { backup }) }
+        : { topic, deleted: false },
+    );
+  const lines = results.map(({ topic, deleted: was }) => `${was ? 'deleted' : 'there was no'} ${topic}\n`);
+  printResult(context, options, results, lines.join(''));
+  const unsaved = describeUnsaved(backup, deleted);
+  if (unsaved !== undefined) warn(context, unsaved, 'SB_UNSAVED_DELETION');
+  if (failed.length > 0) throw refusedError('delete', failed, '');
+}
+
+async function findOrdinary(transport: CommandTransport, names: readonly string[]): Promise<readonly RefusedTopic[]> {
+  const { topics } = await readMetadata(transport, names);
+  const reason = 'not a queue; "streambus topics delete" deletes other topics';
+  return names.flatMap((topic) => (topics.get(topic)?.isQueue ? [] : { topic, error: 'INVALID_REQUEST', reason }));
+}
+
+/** Skips topics whose settings the user may not read: the brokers enforce the protection in any case. */
+async function findProtected(transport: CommandTransport, names: readonly string[]): Promise<readonly RefusedTopic[]> {
+  const { values } = await describeConfigs(transport, 'topic', names, { keys: [protectionKey] });
+  const error = 'POLICY_VIOLATION';
+  return [...values]
+    .filter(([, entries]) => isProtected(new Map(entries.map(({ name, value }) => [name, value ?? '']))))
+    .map(([topic]) => ({ topic, error, reason: `${error}: ${describeProtection(topic)}` }));
+}
+
+async function printRisk(transport: CommandTransport, names: readonly string[], { stderr }: CliContext): Promise<void> {
+  const { brokers, partitions } = await readMetadata(transport, names);
+  const risk = describeRisk(await readBackups(transport, brokers.keys()), partitions);
+  if (risk !== undefined) stderr.write(`${risk}\n`);
+}

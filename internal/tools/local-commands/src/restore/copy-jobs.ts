@@ -1,0 +1,126 @@
+import { CliError } from '@streambus/cli';
+import {
+  createTopics,
+  describeQueue,
+  kafkaErrorOf,
+  readMetadata,
+  type TopicMetadata,
+  throwIfAny,
+  withRetries,
+} from '@streambus/client/admin';
+import { requestProducerId } from '@streambus/client/tools';
+import { encodeRecordBatch, type KafkaRecord } from '@streambus/kafka';
+import { isQueue, type Topic } from '@streambus/metadata';
+import { rethrowProgrammingError, toError } from '@streambus/runtime';
+import type { ClusterAccess, Clusters } from './cluster-access.ts';
+import { produce, sizeOf } from './copy-records.ts';
+import type { TopicPlan } from './plan-topic.ts';
+import { readSavedJobs, type SavedJobs } from './saved-jobs.ts';
+
+export interface CopiedJobs {
+  /** Including those that the queue has dropped, because it has an unfinished job with their id. */
+  readonly jobs: number;
+  /** What the queue lacks of the saved one, as sentences. */
+  readonly lacking: readonly string[];
+}
+
+/**
+ * Adds the unfinished jobs of a saved queue to a queue of the target cluster, as a producer would. The clients of a
+ * deleted queue create it again at once, so it may exist, and have new jobs and running workers.
+ *
+ * @throws CliError, ClientError
+ */
+export async function copyJobs(plan: TopicPlan, saved: Topic, clusters: Clusters): Promise<CopiedJobs> {
+  const { source, target, signal } = clusters;
+  const { name, initial: config } = plan;
+  if (!isQueue(saved.configs)) throw new CliError('CLI_FAILED', `${saved.name} is not a queue; leave out --jobs`);
+  const jobs = await readSavedJobs(saved.name, source, signal);
+  const obstacle = await findObstacle(await findOrCreate(plan, target), saved, jobs, target);
+  if (obstacle !== undefined)
+    throw new CliError('CLI_FAILED', `${name} ${obstacle}. No job was added; --as names another queue`);
+  const present = await target.admin.config({ topic: name });
+  const settings = Object.entries(config).flatMap(([key, value]) =>
+    present.get(key)?.value === value ? [] : `--config ${key}=${value}`,
+  );
+  const lacking = [
+    jobs.failed + jobs.completed > 0 &&
+      `${jobs.failed} failed and ${jobs.completed} completed jobs of ${saved.name} are not copied; to see them, restore with --data-dir, start that broker, and run "streambus queues jobs" there`,
+    settings.length > 0 &&
+      `${name} has kept its settings; for the saved ones, run "streambus topics alter ${name} ${settings.join(' ')}"`,
+  ];
+  return { jobs: await addJobs(plan, jobs, clusters), lacking: lacking.filter((line) => line !== false) };
+}
+
+async function findOrCreate({ name, partitions, replicas, initial }: TopicPlan, { link }: ClusterAccess) {
+  const what = `create the queue ${name}`;
+  const find = async () =>
+    (await withRetries(link, what, (transport) => readMetadata(transport, [name]))).topics.get(name);
+  const existing = await find();
+  if (existing !== undefined) return existing;
+  await withRetries(link, what, async (transport) => {
+    const { errors } = await createTopics(transport, [
+      { name, partitions, replicas, configs: Object.entries(initial) },
+    ]);
+    // One of its clients may have been faster.
+    if (kafkaErrorOf(errors.get(name)) !== 'TOPIC_ALREADY_EXISTS') throwIfAny(errors);
+  });
+  await link.topic(name, { newTopicMs: link.settings.requestTimeoutMs });
+  return find();
+}
+
+async function findObstacle(
+  queue: TopicMetadata | undefined,
+  saved: Topic,
+  { isPaused }: SavedJobs,
+  { link }: ClusterAccess,
+): Promise<string | undefined> {
+  if (queue === undefined) return 'is not known to all brokers yet; try again';
+  if (!queue.isQueue) return 'is not a queue';
+  if (queue.id === saved.topicId) return 'was not deleted, so its jobs would run twice';
+  // Clients find a job by the hash of its id.
+  if (queue.partitions.length !== saved.partitions.length)
+    return `must have as many partitions as the saved queue: ${saved.partitions.length}`;
+  const now = await withRetries(link, `describe ${queue.name}`, (transport) => describeQueue(transport, queue.name));
+  return isPaused && !now.isPaused ? 'would run the jobs of a paused queue; pause it first' : undefined;
+}
+
+/** Workers may run a job at once, so nothing is removed after a failure. @returns the number of jobs */
+async function addJobs(
+  plan: TopicPlan,
+  { partitions }: SavedJobs,
+  { target, signal, clock }: Clusters,
+): Promise<number> {
+  const producer = await requestProducerId(target.link);
+  let added = 0;
+  try {
+    for (const [partition, jobs] of partitions.entries()) {
+      let baseSequence = 0;
+      for (const some of splitBySize(jobs, plan.batchBytes)) {
+        signal.throwIfAborted();
+        const records = some.map(({ key, value, headers }) => ({ key, value, headers }));
+        const batch = encodeRecordBatch(records, { ...producer, baseSequence, timestamp: clock.wallTimeMs() });
+        await produce(partition, batch, { plan, target: target.link, signal });
+        baseSequence += records.length;
+        added += records.length;
+      }
+    }
+    return added;
+  } catch (thrown) {
+    rethrowProgrammingError(thrown);
+    const why = signal.aborted ? 'interrupted' : toError(thrown).message;
+    const message = `cannot copy the jobs of ${plan.topic}: ${why}; at least ${added} were added to ${plan.name}, and another attempt adds them again unless they have an id and are unfinished`;
+    throw new CliError('CLI_FAILED', message);
+  }
+}
+
+function* splitBySize(records: readonly KafkaRecord[], maxBytes: number): Generator<readonly KafkaRecord[]> {
+  let [start, bytes] = [0, 0];
+  for (const [index, record] of records.entries()) {
+    if (index > start && bytes + sizeOf(record) > maxBytes) {
+      yield records.slice(start, index);
+      [start, bytes] = [index, 0];
+    }
+    bytes += sizeOf(record);
+  }
+  if (start < records.length) yield records.slice(start);
+}
