@@ -1771,6 +1771,9 @@ importers:
       '@streambus-testing/harness':
         specifier: workspace:*
         version: link:../../libraries/harness
+      '@streambus-testing/namespaces':
+        specifier: workspace:*
+        version: link:../../libraries/namespaces
       '@streambus/client':
         specifier: workspace:*
         version: link:../../../packages/client

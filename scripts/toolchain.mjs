@@ -103,7 +103,8 @@ async function bundle(directory, node = pinnedNode) {
     ['src', 'scripts'].flatMap((part) => sourcesIn(join(one, part))),
   );
   const notices = join(repositoryRoot, 'scripts', 'third-party-notices.ts');
-  const isCurrent = [lockfile, notices, ...sources].every((file) => changedMs(file) < bundled);
+  const copied = ['systemd', 'prometheus'].flatMap((name) => sourcesIn(join(repositoryRoot, 'deploy', name)));
+  const isCurrent = [lockfile, notices, ...copied, ...sources].every((file) => changedMs(file) < bundled);
   if (isCurrent) return undefined;
   process.stderr.write(`Building ${manifestOf(directory).name}.\n`);
   return step(node, [join(directory, 'scripts', 'bundle.ts')]);

@@ -1,5 +1,5 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { isAbsolute, join } from 'node:path';
+import { basename, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
   type CodeSplittingGroup,
@@ -28,6 +28,8 @@ import { groupStartModules } from './start-chunks.ts';
 const packageDirectory = fileURLToPath(new URL('..', import.meta.url));
 const bundleDirectory = join(packageDirectory, 'dist', 'bundle');
 const pageName = 'console-page';
+/** What `cluster init` and `cluster install` need of deploy/. turbo.jsonc has them as inputs. */
+const deployFiles = ['systemd/streambus.service', 'prometheus/prometheus.yml', 'prometheus/streambus.rules.yml'];
 /** Files of an earlier bundle that a process may be starting from this very moment are left alone. */
 const keepMs = 10 * 60 * 1000;
 
@@ -69,7 +71,16 @@ const chunks = [...(await bundleTypes()), ...(await bundleCode())];
 for (const chunk of chunks.toSorted((a, b) => Number(a.isEntry) - Number(b.isEntry)))
   replace(chunk.fileName, chunk.code);
 replace(noticesName, collectNotices([...chunks, ...pageChunks]));
-removeLeftovers(new Set([noticesName, pageName, ...chunks.map((chunk) => chunk.fileName)]));
+for (const path of deployFiles)
+  replace(basename(path), readFileSync(join(packageDirectory, '../../deploy', path), 'utf8'));
+removeLeftovers(
+  new Set([
+    noticesName,
+    pageName,
+    ...deployFiles.map((path) => basename(path)),
+    ...chunks.map((chunk) => chunk.fileName),
+  ]),
+);
 
 /** Files of the console's page have a hash in their names, so that those of an earlier bundle can stay. */
 async function buildPage(): Promise<readonly BundledChunk[]> {

@@ -10,3 +10,6 @@ export const testedBrokerScript: string = pathOf('bin/tested-broker.js');
 
 /** The built files of the console's page, with a trailing slash. */
 export const consolePageDirectory: string = pathOf('dist/bundle/console-page/');
+
+/** Where the bundle has its copies of files from deploy/. */
+export const deployDirectory: string = pathOf('dist/bundle');

@@ -3,6 +3,6 @@
  *
  * @packageDocumentation
  */
-export { readTextFile } from './records/input.ts';
+export { readFileOption, readTextFile } from './records/input.ts';
 export { decodeText } from './records/text-file.ts';
 export { decodeProperties } from './security/java-properties.ts';

@@ -6,6 +6,8 @@ interface LocalCommand extends Omit<CommandEntry, 'load'> {
   load(): Promise<{ define(command: Command, context: LocalContext): void }>;
 }
 
+const loadSetup = () => import('./commands/cluster-setup.ts');
+
 const commands: readonly LocalCommand[] = [
   {
     name: 'dev',
@@ -32,6 +34,24 @@ const commands: readonly LocalCommand[] = [
     name: 'restore',
     summary: 'create a cluster from a backup',
     load: () => import('./commands/restore.ts'),
+  },
+  {
+    name: 'init',
+    parent: 'cluster',
+    summary: 'write the files of a new, secured cluster',
+    load: async () => ({ define: (await loadSetup()).defineInit }),
+  },
+  {
+    name: 'install',
+    parent: 'cluster',
+    summary: "install a broker's directory as a service",
+    load: async () => ({ define: (await loadSetup()).defineInstall }),
+  },
+  {
+    name: 'wait',
+    parent: 'cluster',
+    summary: 'wait until the cluster is ready',
+    load: async () => ({ define: (await loadSetup()).defineWait }),
   },
   {
     name: 'recover',

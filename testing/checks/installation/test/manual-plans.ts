@@ -6,6 +6,7 @@ const installs = { skip: 'the packages are installed beforehand' };
 const ofRepository = { skip: 'needs a clone; CI itself runs it' };
 const ofServer = { skip: 'needs systemd, or a machine with /etc/streambus' };
 const inInventory = { skip: 'clients/test/inventory.long.test.ts runs it' };
+const inFiveCommands = { skip: 'five-commands.long.test.ts runs it' };
 const ofInventory = { setUp: '', steps: { '': inInventory } };
 
 export const common: Readonly<Record<string, Treatment>> = {
@@ -294,7 +295,9 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   'docs/guides/production.md': {
     setUp: '',
     steps: {
-      'doctor --config': { before: ownConfig, replace: configFile },
+      'cluster init': inFiveCommands,
+      'cluster wait': inFiveCommands,
+      'users add prometheus': inFiveCommands,
       'deploy/compose': ofRepository,
       'topics list': { skip: 'needs the containers' },
     },

@@ -26,6 +26,7 @@ import { defineWatch } from './cluster/watch.ts';
 
 const examples = `
 Examples:
+  streambus cluster init 10.0.0.1 10.0.0.2 10.0.0.3
   streambus cluster status
   streambus cluster watch                a live view
   streambus cluster reassign --spread    after a broker was added

@@ -3,6 +3,7 @@ import { describeBackup } from '@streambus/broker-api';
 import {
   type CliContext,
   CliError,
+  type ClientConnection,
   type ConnectionOptions,
   createTransport,
   describeHiddenReplicas,
@@ -12,7 +13,7 @@ import {
   runningBrokers,
 } from '@streambus/cli';
 import { partitionName, readMetadata } from '@streambus/client/admin';
-import { nameSome } from '@streambus/runtime';
+import { type Clock, nameSome } from '@streambus/runtime';
 import { completeness, formatVerdict } from './verdict.ts';
 
 /** The backup status of the partitions that one broker leads. */
@@ -41,9 +42,13 @@ const maxNamed = 10;
 
 /** Asks each running broker for its backup. @throws CliError */
 export async function describeStatus(options: ConnectionOptions, context: CliContext): Promise<ClusterBackupStatus> {
-  const connection = await readConnection(options, context);
+  return readStatus(await readConnection(options, context), context.clock);
+}
+
+/** Like {@link describeStatus}, with options that were read before: a password is asked for only once. */
+export async function readStatus(connection: ClientConnection, clock: Clock): Promise<ClusterBackupStatus> {
   const transport = createTransport(connection, 'cannot describe the backup');
-  const askedMs = context.clock.wallTimeMs();
+  const askedMs = clock.wallTimeMs();
   const brokers = await Promise.all(
     (await runningBrokers(transport)).map(async (broker) => {
       try {

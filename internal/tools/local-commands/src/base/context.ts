@@ -5,6 +5,8 @@ import { type BrokerConfig, type RunBrokerOptions, type RunningBroker, supervise
 export interface BrokerLauncher {
   /** The script of the `streambus` command, for brokers in child processes. */
   readonly script: string;
+  /** The directory with the shipped systemd unit and the files for Prometheus. */
+  readonly deployDirectory: string;
   /** Starts a broker in this process; resolves when a client can produce. */
   runBroker(config: BrokerConfig, options: RunBrokerOptions): Promise<RunningBroker>;
 }

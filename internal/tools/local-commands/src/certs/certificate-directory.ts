@@ -34,22 +34,31 @@ export interface StoredCertificate {
   readonly certificate: X509Certificate;
 }
 
-const caCertificate = 'authority.pem';
-const caKey = 'authority.key';
-const settingsFile = 'broker.json';
+export const fileNames = {
+  ca: 'authority.pem',
+  caKey: 'authority.key',
+  settings: 'broker.json',
+  certificate: 'broker.pem',
+  // Only `cluster init` writes the following.
+  adminPassword: 'admin.password',
+  bucketCredentials: 'aws-credentials',
+  connection: 'admin.properties',
+  prometheus: 'prometheus',
+} as const;
+
 const holderFile = /^(?:broker|client)\.pem$/;
 
 /** The files of a CA. */
 export function caFiles({ certificate, privateKey }: CertificateAuthority): readonly CertificateFile[] {
   return [
-    { path: caCertificate, content: certificate, isSecret: false },
-    { path: caKey, content: privateKey, isSecret: true },
+    { path: fileNames.ca, content: certificate, isSecret: false },
+    { path: fileNames.caKey, content: privateKey, isSecret: true },
   ];
 }
 
 /** The files of a broker or client: key and certificate are one file, so that they are replaced together. */
 export function holderFiles(name: string, issued: IssuedCertificate): readonly CertificateFile[] {
-  const own = /^broker-\d+$/.test(name) ? 'broker.pem' : 'client.pem';
+  const own = /^broker-\d+$/.test(name) ? fileNames.certificate : 'client.pem';
   return [
     { path: `${name}/${own}`, content: issued.privateKey + issued.certificate, isSecret: true },
     trustFile(name, { certificate: issued.authorities }),
@@ -58,14 +67,14 @@ export function holderFiles(name: string, issued: IssuedCertificate): readonly C
 
 /** The CA certificate that a broker or client trusts. */
 export function trustFile(name: string, { certificate }: Pick<CertificateAuthority, 'certificate'>): CertificateFile {
-  return { path: `${name}/${caCertificate}`, content: certificate, isSecret: false };
+  return { path: `${name}/${fileNames.ca}`, content: certificate, isSecret: false };
 }
 
 /** The configuration file of a broker. */
 export function brokerFile(broker: PlannedBroker, cluster: ClusterStart): CertificateFile {
   const content = `${JSON.stringify(settingsOf(broker, cluster), undefined, 2)}\n`;
   // Inherited settings may include passwords.
-  return { path: `broker-${broker.id}/${settingsFile}`, content, isSecret: 'joins' in cluster };
+  return { path: `broker-${broker.id}/${fileNames.settings}`, content, isSecret: 'joins' in cluster };
 }
 
 /** The directory of `streambus certs`: the CA, and a subdirectory for each broker and client. */
@@ -80,7 +89,7 @@ export class CertificateDirectory {
 
   /** @throws CliError if the CA is missing or unusable */
   async readCa(): Promise<CertificateAuthority> {
-    const [certificate, privateKey] = await Promise.all([this.#read(caCertificate), this.#read(caKey)]);
+    const [certificate, privateKey] = await Promise.all([this.#read(fileNames.ca), this.#read(fileNames.caKey)]);
     try {
       return openCa({ certificate, privateKey });
     } catch (thrown) {
@@ -91,7 +100,7 @@ export class CertificateDirectory {
 
   /** Lists the CA first, then brokers and clients by name. @throws CliError when the directory cannot be read */
   async list(): Promise<readonly StoredCertificate[]> {
-    const ca = await this.#certificate('authority', caCertificate);
+    const ca = await this.#certificate('authority', fileNames.ca);
     const directories = (await this.#disk.list(this.path)).filter(({ kind }) => kind === 'directory');
     const holders = await Promise.all(
       directories.map(async ({ name }) => {
@@ -105,7 +114,7 @@ export class CertificateDirectory {
   /** The brokers whose configuration files are here, in the order of their ids. */
   async brokers(): Promise<readonly PresentBroker[]> {
     const names = (await this.#disk.list(this.path)).flatMap(({ name }) => (/^broker-\d+$/.test(name) ? [name] : []));
-    const texts = await Promise.all(names.map((name) => this.#read(`${name}/${settingsFile}`).catch(() => '')));
+    const texts = await Promise.all(names.map((name) => this.#read(`${name}/${fileNames.settings}`).catch(() => '')));
     return texts.flatMap((text) => readPlannedBroker(text) ?? []).sort((one, other) => one.id - other.id);
   }
 
@@ -118,10 +127,27 @@ export class CertificateDirectory {
     return { path: `${name}/client.properties`, content, isSecret: false };
   }
 
+  async has(path: string): Promise<boolean> {
+    return (await this.#disk.stat(`${this.path}/${path}`)) !== undefined;
+  }
+
+  /** Copies of the secrets that `cluster init` gives to every broker, for the brokers that lack them. */
+  async inheritedSecrets(model: PlannedBroker, brokers: readonly PlannedBroker[]): Promise<readonly CertificateFile[]> {
+    if (!(await this.has(fileNames.connection))) return [];
+    const files: CertificateFile[] = [];
+    for (const name of [fileNames.adminPassword, fileNames.bucketCredentials]) {
+      if (!(await this.has(`broker-${model.id}/${name}`))) continue;
+      const content = await this.#read(`broker-${model.id}/${name}`);
+      for (const path of brokers.map(({ id }) => `broker-${id}/${name}`))
+        if (!(await this.has(path))) files.push({ path, content, isSecret: true });
+    }
+    return files;
+  }
+
   /** Writes new files. @throws CliError if any of them exists; nothing is written then */
   async create(files: readonly CertificateFile[], advice = ''): Promise<void> {
     for (const { path } of files) {
-      if ((await this.#disk.stat(`${this.path}/${path}`)) === undefined) continue;
+      if (!(await this.has(path))) continue;
       throw new CliError('CLI_FAILED', `${this.path}/${path} exists; nothing was changed${advice}`);
     }
     for (const file of files) await this.#write(file, file.path);
@@ -173,7 +199,7 @@ export class CertificateDirectory {
         throw new CliError('CLI_FAILED', toError(thrown).message);
       }
       const advice =
-        path === caKey
+        path === fileNames.caKey
           ? 'put the CA key there to create certificates'
           : '"streambus certs create" creates it, and --dir names another directory';
       throw new CliError('CLI_FAILED', `${this.path}/${path} does not exist; ${advice}`);

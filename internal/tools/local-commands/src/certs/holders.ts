@@ -1,3 +1,4 @@
+import type { X509Certificate } from 'node:crypto';
 import type { CertificateOptions } from '@streambus/certificates';
 import { CliError } from '@streambus/cli';
 import { parseSocketAddress } from '@streambus/settings';
@@ -54,4 +55,13 @@ export function brokerCertificate({ id, hosts }: BrokerHolder): Holder {
 /** Kafka calls the principal of this certificate `User:CN=NAME`. */
 export function clientCertificate(name: string): Holder {
   return { name, content: { subject: name, names: [], roles: ['client'] } };
+}
+
+/** Node writes `DNS:broker-1, IP Address:10.0.0.1`, and IPv6 addresses in full. */
+export function hostsOf({ subjectAltName = '' }: X509Certificate): readonly string[] {
+  return subjectAltName.split(', ').flatMap((name) => {
+    const [, type, host = ''] = /^([^:]*):(.*)$/.exec(name) ?? [];
+    if (type === 'IP Address' && host.includes(':')) return [new URL(`http://[${host}]`).hostname.slice(1, -1)];
+    return host === '' ? [] : [host];
+  });
 }

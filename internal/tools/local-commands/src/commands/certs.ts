@@ -1,5 +1,3 @@
-import { X509Certificate } from 'node:crypto';
-import { type CertificateAuthority, createCa, type Validity } from '@streambus/certificates';
 import { type CliContext, CliError, countOption, formatTable, printResult, type ResultOptions } from '@streambus/cli';
 import { maxLocalBrokers } from '@streambus/supervisor';
 import type { Command } from 'commander';
@@ -8,6 +6,7 @@ import {
   CertificateDirectory,
   type CertificateFile,
   caFiles,
+  fileNames,
   holderFiles,
   trustFile,
 } from '../certs/certificate-directory.ts';
@@ -16,18 +15,12 @@ import {
   brokerCertificate,
   clientCertificate,
   type Holder,
+  hostsOf,
   parseBroker,
   parseClient,
 } from '../certs/holders.ts';
+import { caDays, createClusterCa, daysUntil, endOf, issueFor, validFor } from '../certs/issue.ts';
 import { administrator, planBrokers, sharesMachine } from '../certs/planned-brokers.ts';
-
-const dayMs = 24 * 60 * 60 * 1000;
-
-/** Backdates certificates, so that machines with slow clocks accept them too. */
-const clockSkewMs = 60 * 60 * 1000;
-
-/** Replacing a CA touches every machine, so it is valid for longer than the certificates that it issues. */
-const caDays = 3650;
 
 const examples = `
 The directory has the cluster's certificate authority (CA), and a subdirectory
@@ -78,7 +71,7 @@ function defineCreate(command: Command, context: CliContext): void {
     const brokers = [...broker, ...Array.from({ length: local }, (_, index) => localBroker(index + 1))];
     const clients = brokers.length > 0 ? [...new Set([administrator, ...client])] : client;
     const nowMs = context.clock.wallTimeMs();
-    const ca = createCa({ name: 'StreamBus cluster', validity: validFor(caDays, nowMs) });
+    const ca = createClusterCa(nowMs);
     const directory = new CertificateDirectory(options.dir, context.disk);
     const planned = planBrokers(brokers);
     const files = [
@@ -132,6 +125,7 @@ async function settingsFor(
         first === undefined ? { begins: planned } : { joins: first, sharesMachine: sharesMachine(each, all) },
       ),
     ),
+    ...(first === undefined ? [] : await directory.inheritedSecrets(first, planned)),
     ...clients.map((name) => directory.clientFile(name, all)),
   ];
 }
@@ -189,11 +183,6 @@ function holdersOf(brokers: readonly BrokerHolder[], clients: readonly string[])
   return holders;
 }
 
-function issueFor(holders: readonly Holder[], ca: CertificateAuthority, days: number, nowMs: number) {
-  const validity = validFor(days, nowMs, endOf(ca, nowMs));
-  return holders.flatMap(({ name, content }) => holderFiles(name, ca.issue({ ...content, validity })));
-}
-
 async function renew(
   directory: CertificateDirectory,
   names: readonly string[],
@@ -210,6 +199,8 @@ async function renew(
   if (renewsCa === true) {
     ca = ca.renewOwn(validFor(caDays, nowMs));
     await directory.replace([...caFiles(ca), ...holders.map(({ name }) => trustFile(name, ca))]);
+    const ofPrometheus = trustFile(fileNames.prometheus, ca);
+    if (await directory.has(ofPrometheus.path)) await directory.replace([ofPrometheus]);
   }
   const validity = validFor(days, nowMs, endOf(ca, nowMs));
   const chosen = names.length === 0 ? holders : holders.filter(({ name }) => names.includes(name));
@@ -227,7 +218,7 @@ async function printDirectory(
   const nowMs = context.clock.wallTimeMs();
   const certificates = (await directory.list()).map(({ name, certificate }) => ({
     name,
-    hosts: hostsOf(certificate.subjectAltName ?? ''),
+    hosts: hostsOf(certificate),
     expires: certificate.validToDate.toISOString(),
     daysLeft: daysUntil(certificate.validToDate, nowMs),
   }));
@@ -237,36 +228,4 @@ async function printDirectory(
   ]);
   const text = formatTable(['NAME', 'EXPIRES', 'DAYS LEFT', 'HOSTS'], rows);
   printResult(context, options, { folder: directory.path, certificates }, text);
-}
-
-/** Node writes `DNS:broker-1, IP Address:10.0.0.1`, and IPv6 addresses in full. */
-function hostsOf(alternativeNames: string): readonly string[] {
-  return alternativeNames.split(', ').flatMap((name) => {
-    const [, type, host = ''] = /^([^:]*):(.*)$/.exec(name) ?? [];
-    if (type === 'IP Address' && host.includes(':')) return [new URL(`http://[${host}]`).hostname.slice(1, -1)];
-    return host === '' ? [] : [host];
-  });
-}
-
-/** The validity of a new certificate. @param endMs - the expiry of its CA, which it must not outlast */
-function validFor(days: number, nowMs: number, endMs: number = Number.POSITIVE_INFINITY): Validity {
-  return { notBefore: second(nowMs - clockSkewMs), notAfter: second(Math.min(nowMs + days * dayMs, endMs)) };
-}
-
-/** Returns the expiry time of a CA certificate. @throws CliError if it has expired */
-function endOf({ certificate }: CertificateAuthority, nowMs: number): number {
-  const { validToDate } = new X509Certificate(certificate);
-  if (validToDate.getTime() > nowMs) return validToDate.getTime();
-  const message = `the certificate authority expired at ${validToDate.toISOString()}; renew it: streambus certs renew --authority`;
-  throw new CliError('CLI_FAILED', message);
-}
-
-/** Days until a moment, rounded; negative after it. */
-function daysUntil(date: Date, nowMs: number): number {
-  return Math.round((date.getTime() - nowMs) / dayMs);
-}
-
-/** Certificates have no milliseconds. */
-function second(ms: number): Date {
-  return new Date(Math.floor(ms / 1000) * 1000);
 }

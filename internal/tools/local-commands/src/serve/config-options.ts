@@ -17,7 +17,7 @@ import {
 import { type Command, Help, Option } from 'commander';
 import { readIdentity } from './stored-data.ts';
 
-const namesInputFile = /\.(?:(?:key|trust)store\.location|password\.file|key\.file)$/;
+export const namesInputFile: RegExp = /\.(?:(?:key|trust)store\.location|password\.file|key\.file)$/;
 
 /** The help group of the flags that help omits. Unlike hidden flags, they are still completed and suggested. */
 const otherSettings = 'Other settings:';

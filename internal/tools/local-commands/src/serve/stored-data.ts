@@ -41,6 +41,7 @@ export async function readStoredData(disk: Disk, directory: string): Promise<Sto
 }
 
 interface Identity {
+  readonly nodeId: number;
   readonly clusterId: string;
   readonly formed: boolean;
   readonly lastStart: Partial<StartRecord> | undefined;
@@ -50,8 +51,8 @@ interface Identity {
 export async function readIdentity(disk: Disk, directory: string): Promise<Identity | undefined> {
   try {
     const text = new TextDecoder().decode(await readWholeFile(disk, `${directory}/broker.json`));
-    const { clusterId, formed, lastStart } = JSON.parse(text);
-    return typeof clusterId === 'string' ? { clusterId, formed: formed === true, lastStart } : undefined;
+    const { clusterId, nodeId, formed, lastStart } = JSON.parse(text);
+    return typeof clusterId === 'string' ? { clusterId, nodeId, formed: formed === true, lastStart } : undefined;
   } catch {
     return undefined;
   }

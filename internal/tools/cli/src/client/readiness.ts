@@ -1,0 +1,80 @@
+import { countedPartitions } from '@streambus/runtime';
+import { CliError } from '../base/errors.ts';
+import { readBrokerProblems, readHealth } from './broker-problems.ts';
+import type { ClientConnection } from './client-connection.ts';
+import type { BrokerDescription, ClusterDescription } from './described-cluster.ts';
+import { readDisks, requireDiskSpace } from './disks.ts';
+import { reachCluster } from './reach-cluster.ts';
+import { describeMissingController } from './transport.ts';
+
+interface Readiness {
+  readonly brokers: readonly number[];
+  /** Empty only if every broker serves clients, and every replica is in sync. */
+  readonly missing: readonly string[];
+}
+
+/** A starting broker accepts connections without responding. The caller asks again, so this need not outlast a start. */
+const contactTimeout = 5000;
+
+/** Finds what keeps a cluster from being ready. @throws CliError if a request fails, or a disk is full */
+export async function readReadiness(given: ClientConnection): Promise<Readiness> {
+  const connection = { ...given, contactTimeout };
+  const reached = await reachCluster(connection, 'cannot describe the cluster').catch((thrown: unknown) => {
+    if (thrown instanceof CliError) return thrown;
+    throw thrown;
+  });
+  if (reached instanceof CliError) {
+    const failures = await findFailingAddresses(connection);
+    if (failures.length < connection.bootstrapBrokers.length)
+      return { brokers: [], missing: [reached.message, ...failures] };
+    const rule =
+      'no broker accepts this command; a new cluster refuses even the right password until all its founders run and reach each other at their peer ports';
+    return { brokers: [], missing: [rule, ...failures] };
+  }
+  const { cluster, transport } = reached;
+  const brokers = cluster.brokers.map(({ id }) => id);
+  const missing = [
+    ...findMissing(cluster),
+    ...(await readBrokerProblems(connection, cluster)).brokerProblems.map(({ summary }) => summary),
+  ];
+  if (missing.length > 0) {
+    // The cluster knows no client address of a founder that has never started, but the connection file does.
+    const failures = await findFailingAddresses(connection);
+    return {
+      brokers,
+      missing: [...missing, ...failures.filter((failure) => !missing.some((line) => line.includes(failure)))],
+    };
+  }
+  const { disks, unknown } = await readDisks(transport, cluster.brokers);
+  requireDiskSpace(disks);
+  return { brokers, missing: unknown.map((id) => `broker ${id} has not reported its disk`) };
+}
+
+interface ClusterState extends Pick<ClusterDescription, 'offline' | 'underReplicated' | 'waitsFor'> {
+  readonly brokers: readonly Pick<BrokerDescription, 'id' | 'status'>[];
+}
+
+const absences: Readonly<Record<string, string>> = {
+  unknown: 'has never joined: install and start it, and open its peer port to the other brokers',
+  vacant: 'waits for its replacement, which must start with "join"',
+  fenced: 'is down, starting, or cut off from the controller: see its log',
+};
+
+/** What the cluster itself knows to be missing. */
+export function findMissing({ waitsFor, brokers, offline, underReplicated }: ClusterState): readonly string[] {
+  return [
+    ...(waitsFor === null ? [] : [describeMissingController(waitsFor)]),
+    ...brokers
+      .filter(({ status }) => status !== 'active')
+      .map(({ id, status }) => `broker ${id} ${absences[status] ?? `is ${status}`}`),
+    ...(offline > 0 ? [`${countedPartitions(offline)} without a leader`] : []),
+    ...(underReplicated > 0 ? [`${countedPartitions(underReplicated)} with a replica that is not in sync`] : []),
+  ];
+}
+
+async function findFailingAddresses(connection: ClientConnection): Promise<readonly string[]> {
+  const responses = await Promise.all(
+    connection.bootstrapBrokers.map((address) => readHealth(connection, address, contactTimeout)),
+  );
+  return responses.flatMap((response) => (response.kind === 'failed' ? response.failure : []));
+}

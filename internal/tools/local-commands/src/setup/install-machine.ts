@@ -1,0 +1,92 @@
+import { posix } from 'node:path';
+import { CliError, shellWord } from '@streambus/cli';
+import { manualPage, rethrowProgrammingError, toError } from '@streambus/runtime';
+import { fileNames } from '../certs/certificate-directory.ts';
+import { type BrokerFiles, planFiles, readBrokerFiles } from './broker-files.ts';
+import { checkMachine, describeKept } from './check-machine.ts';
+import type { InstallContext, InstallOptions, Step } from './installation.ts';
+import { configDirectory, refusal, serviceName, stateDirectory } from './layout.ts';
+import { findCommand, isServiceActive, planStart, planUnit, variablesOf } from './service.ts';
+import { planStorage, runAsBroker } from './storage.ts';
+
+/** `streambus cluster install`: checks, prints the plan, and only then changes the machine. @throws CliError, ConfigError */
+export async function installMachine(
+  directory: string,
+  options: InstallOptions,
+  context: InstallContext,
+): Promise<void> {
+  const { disk, machine } = context;
+  const print = (...lines: readonly string[]): void =>
+    void context.stdout.write(lines.map((line) => `${line}\n`).join(''));
+  await checkSystem(options, context);
+  const source = posix.resolve(directory);
+  const broker = await readBrokerFiles(source, options, disk);
+  const isRunning = await checkMachine(broker, options, context);
+  const isActive = options.service && (await isServiceActive(machine));
+  if (options.service && isRunning && !isActive)
+    throw refusal('the broker is running outside the service; stop it first');
+  if (isActive && !broker.isInstalled)
+    throw refusal(`the service ${serviceName} is running with other settings; stop it first`);
+  const storage = await planStorage(broker, options, context);
+  const command = await findCommand(storage.account, options, context);
+  const unit = options.service ? await planUnit(command, broker, storage, context) : undefined;
+  const steps: readonly Step[] = [
+    ...storage.steps,
+    ...(await planFiles(broker, storage.account, context)),
+    {
+      description: `run "streambus doctor" as ${serviceName}`,
+      apply: async () => print(await runAsBroker(machine, [...command, 'doctor', '--config', configDirectory]), ''),
+    },
+    ...(unit === undefined ? [] : [unit, ...planStart(broker.config, isActive, options, context)]),
+  ];
+  print(`Plan for broker ${broker.id}:`, ...steps.map(({ description }) => `  ${description}`), '');
+  if (options.dryRun) return print(...describeKept(broker), 'Nothing was changed (--dry-run).');
+
+  for (const step of steps) await apply(step);
+  print(...describeKept(broker), describeResult(broker, command, isActive, options));
+  const hasNewSettings = broker.files.some(
+    ({ name, content, installed }) => name === fileNames.settings && !installed?.equals(content),
+  );
+  if ((isActive || isRunning) && (hasNewSettings || unit?.apply !== undefined))
+    print(`The changes take effect when you restart it, one machine at a time: ${manualPage('guides/cluster')}`);
+  if ((await machine.inspect(source))?.realPath !== (await machine.inspect(configDirectory))?.realPath)
+    print(`If ${source} is a copy, delete it: it has the broker's secrets.`);
+}
+
+async function checkSystem({ dryRun, service }: InstallOptions, { disk, machine }: InstallContext): Promise<void> {
+  if (!machine.isLinux) throw refusal("this command needs Linux; run it on the broker's machine");
+  if (!machine.isRoot && !dryRun)
+    throw refusal('this command needs root; run it with sudo, or see its plan with --dry-run');
+  // This is the test of sd_booted(3).
+  if (service && (await disk.stat('/run/systemd/system')) === undefined)
+    throw refusal(
+      'systemd does not run on this machine; --no-service installs the rest, and prints the command for another service manager',
+    );
+}
+
+async function apply(step: Step): Promise<void> {
+  try {
+    await step.apply?.();
+  } catch (thrown) {
+    rethrowProgrammingError(thrown);
+    const remedy = 'the steps before it are done; correct this, and run the command again';
+    throw new CliError('CLI_FAILED', `cannot ${step.description}: ${toError(thrown).message}\n${remedy}`, {
+      cause: thrown,
+    });
+  }
+}
+
+function describeResult(
+  broker: BrokerFiles,
+  command: readonly string[],
+  wasActive: boolean,
+  { service, start }: InstallOptions,
+): string {
+  if (!service) {
+    const words = ['env', ...variablesOf(broker), ...command, 'start', '--config', configDirectory];
+    return `Broker ${broker.id} is installed, without a service. Run this as ${serviceName}, in ${stateDirectory}:\n  ${words.map(shellWord).join(' ')}`;
+  }
+  if (!start && !wasActive)
+    return `Broker ${broker.id} is installed. To start it, run this command without --no-start.`;
+  return `Broker ${broker.id} is running. "streambus cluster wait" on your computer shows when the cluster is ready.`;
+}

@@ -1,0 +1,424 @@
+import { readFileSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
+import { PassThrough } from 'node:stream';
+import type { CliContext } from '@streambus/cli';
+import { clusterIdOf } from '@streambus/cluster';
+import { openObjectStore } from '@streambus/object-store';
+import { s3Failure, startFakeS3 } from '@streambus/object-store/testing';
+import { readWholeFile, replaceFile } from '@streambus/runtime';
+import { nodeClock as clock } from '@streambus/runtime/node';
+import { createMemoryDisk, createMemoryNetwork } from '@streambus/runtime/testing';
+import { Command } from 'commander';
+import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { define as defineCerts } from '../commands/certs.ts';
+import { type InitOptions, initCluster } from './init-cluster.ts';
+import { installMachine } from './install-machine.ts';
+import type { InstallOptions } from './installation.ts';
+import { unitPath } from './layout.ts';
+import type { Machine, PathFacts } from './machine.ts';
+
+const shipped = (path: string): string => readFileSync(new URL(`../../../../../${path}`, import.meta.url), 'utf8');
+const three = '10.0.0.1 10.0.0.2 10.0.0.3';
+const key = 'aws_access_key_id = KEY\naws_secret_access_key = top-secret\n';
+const dns: Readonly<Record<string, string>> = { 'one.test': '10.0.0.1', 'six.test': 'fd00::6' };
+
+const s3 = await startFakeS3();
+const bucket = { backup: `s3://bucket/main?endpoint=${s3.endpoint}`, backupCredentials: '/key' };
+afterAll(() => s3.close());
+
+/** A machine in memory, which is also the operator's computer. It imitates the programs that an installation runs. */
+class FakeMachine implements Machine {
+  isLinux = true;
+  isRoot = true;
+  nodePath = '/usr/bin/node';
+  script = '/usr/lib/streambus.js';
+  addresses = ['127.0.0.1', '10.0.0.1'];
+  environment: Record<string, string> = {};
+  isActive = false;
+  fails: (line: string) => boolean = () => false;
+  readonly disk = createMemoryDisk();
+  /** Every port is free, and every connection succeeds. */
+  readonly network: Machine['network'] = {
+    listen: (address, accept) => createMemoryNetwork({ clock }).listen(address, accept),
+    async connect(address, options) {
+      const network = createMemoryNetwork({ clock });
+      await network.listen(address, () => {});
+      return network.connect(address, options);
+    },
+  };
+  readonly stdout = new PassThrough({ highWaterMark: 1 << 20 });
+  readonly facts = new Map<string, Partial<PathFacts>>();
+  readonly ids = new Map([['passwd 0', 0]]);
+  /** The programs that changed something, or ran as the broker. */
+  readonly changes: string[] = [];
+
+  readonly resolve = async (host: string) => {
+    const address = /^[\d.]+$|:/.test(host) ? host : dns[host];
+    if (address === undefined) throw new Error('ENOTFOUND');
+    return [address];
+  };
+
+  async inspect(path: string) {
+    return (await this.disk.stat(path)) && { uid: 0, gid: 0, mode: 0o755, realPath: path, ...this.facts.get(path) };
+  }
+
+  async run(command: readonly string[], { uid = 0 } = {}) {
+    const line = `${uid}: ${command.join(' ')}`;
+    const [program, first = ''] = command;
+    const path = command.at(-1)?.replace('.installing', '') ?? '';
+    const result = (isOk: boolean, output = '') => ({ isOk, output });
+    const set = (facts: Partial<PathFacts>) => this.facts.set(path, { ...this.facts.get(path), ...facts });
+    if (program === 'getent') return result(this.ids.has(`${first} ${path}`), `::${this.ids.get(`${first} ${path}`)}`);
+    if (this.fails(line)) return result(false, 'it failed');
+    if (first === 'is-active') return result(this.isActive);
+    if (path === '--version') return result(true);
+    this.changes.push(line);
+    if (program === 'groupadd') this.ids.set('group streambus', 900);
+    if (program === 'useradd') this.ids.set('passwd streambus', Number(/--uid (\d+)/.exec(line)?.[1] ?? 901));
+    if (program === 'install') await this.disk.makeDirectory(path);
+    if (program === 'install' || program === 'chmod') set({ mode: Number.parseInt(command.at(-2) ?? '', 8) });
+    if (program === 'chown') {
+      const [user, group] = command.at(-2)?.split(':') ?? [];
+      set({ uid: this.ids.get(`passwd ${user}`) ?? 0, gid: this.ids.get(`group ${group}`) ?? 0 });
+    }
+    if (first === 'start') this.isActive = true;
+    return result(true);
+  }
+
+  get context() {
+    const { disk, stdout, script, environment } = this;
+    return {
+      clock,
+      disk,
+      stdout,
+      script,
+      environment,
+      stdin: new PassThrough(),
+      deployDirectory: '/deploy',
+      machine: this,
+    };
+  }
+}
+
+let machine: FakeMachine;
+
+const read = async (path: string) => Buffer.from(await readWholeFile(machine.disk, path)).toString();
+const settingsIn = async (directory: string) => JSON.parse(await read(`${directory}/broker.json`));
+const writeData = (nodeId: number) =>
+  write('/var/lib/streambus/broker.json', JSON.stringify({ clusterId: 'old', nodeId }));
+
+async function write(path: string, text: string): Promise<void> {
+  await machine.disk.makeDirectory(dirname(path));
+  await replaceFile(machine.disk, path, Buffer.from(text));
+}
+
+async function filesIn(directory = ''): Promise<Record<string, string>> {
+  const files: Record<string, string> = {};
+  for (const { name, kind } of await machine.disk.list(directory || '/')) {
+    const path = `${directory}/${name}`;
+    Object.assign(
+      files,
+      kind === 'directory' ? { [path]: '', ...(await filesIn(path)) } : { [path]: await read(path) },
+    );
+  }
+  return files;
+}
+
+async function init(options: Partial<InitOptions> = {}, addresses = three): Promise<string> {
+  const defaults = { dir: '/c', dataDir: '/var/lib/streambus', days: 365, check: true };
+  await initCluster(addresses.split(' '), { ...defaults, ...options }, machine.context, machine.resolve);
+  return String(machine.stdout.read());
+}
+
+async function install(options: Partial<InstallOptions> = {}, directory = '/c/broker-1'): Promise<string> {
+  machine.stdout.read();
+  await installMachine(directory, { backupCheck: true, start: true, service: true, ...options }, machine.context);
+  return String(machine.stdout.read());
+}
+
+async function certs(line: string): Promise<void> {
+  const command = new Command().exitOverride();
+  defineCerts(command, machine.context as unknown as CliContext);
+  await command.parseAsync([...line.split(' '), '--dir', '/c'], { from: 'user' });
+}
+
+async function expectRefusal(command: () => Promise<unknown>, message: string): Promise<void> {
+  const before = [await filesIn(), [...machine.changes]];
+  await expect(command()).rejects.toThrow(message);
+  expect([await filesIn(), machine.changes]).toEqual(before);
+}
+
+async function reset(): Promise<void> {
+  machine = new FakeMachine();
+  s3.fault = ({ headers }) => (headers.authorization?.includes('=KEY/') ? undefined : s3Failure(403, 'AccessDenied'));
+  s3.ignoresConditions = false;
+  for (const path of ['systemd/streambus.service', 'prometheus/prometheus.yml', 'prometheus/streambus.rules.yml'])
+    await write(`/deploy/${basename(path)}`, shipped(`deploy/${path}`));
+  for (const path of ['/run/systemd/system', '/etc/systemd/system']) await machine.disk.makeDirectory(path);
+  await write('/usr/bin/node', 'node');
+  await write('/key', key);
+}
+
+beforeEach(reset);
+
+describe('cluster init', () => {
+  it('writes the files that the manual shows, and keeps secrets private', async () => {
+    const open = vi.spyOn(machine.disk, 'open');
+    const output = await init(bucket);
+    const block = (language: string) =>
+      shipped('docs/guides/production.md').split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
+    const password = await read('/c/broker-3/admin.password');
+    expect(await settingsIn('/c/broker-1')).toEqual({ ...JSON.parse(block('json')), 'backup.location': bucket.backup });
+    expect(await read('/c/admin.properties')).toBe(
+      block('properties').replace('PASSWORD', password).replace('streambus-certs', '/c'),
+    );
+    expect(await read('/c/prometheus/streambus.rules.yml')).toBe(shipped('deploy/prometheus/streambus.rules.yml'));
+    const readable = new Set(open.mock.calls.flatMap(([path, mode]) => (mode === 'create' ? basename(path) : [])));
+    expect([...readable]).toEqual(['.gitignore', 'authority.pem', 'prometheus.yml', 'streambus.rules.yml']);
+    expect(output).not.toMatch(new RegExp(`${password}|top-secret`));
+  });
+
+  it('takes five machines, names, IPv6 and further settings', async () => {
+    await init({ set: ['processes=2'] }, 'One.test six.test [FD00:0::3] 10.0.0.4 10.0.0.5');
+    expect(await settingsIn('/c/broker-2')).toMatchObject({
+      listeners: 'SASL_SSL://[::]:9092',
+      'peer.listen': '[::]:9093',
+      'default.replication.factor': 3,
+      processes: '2',
+    });
+    expect(await read('/c/prometheus/prometheus.yml')).toContain(
+      '["one.test:9644", "six.test:9644", "[fd00::3]:9644",',
+    );
+  });
+
+  it.each([
+    ['10.0.0.3 10.0.0.4', 'give 3 or 5'],
+    ['10.0.0.256', 'neither'],
+    ['10.0.3', 'neither'],
+    ['10.0.0.3,', 'neither'],
+    ['10.0.0.3:9092', 'has a port'],
+    ['0:0::1', 'cannot connect'],
+    ['0.0.0.0', 'cannot connect'],
+    ['10.0.0.1', 'given twice'],
+    ['one.test', 'are both 10.0.0.1'],
+    ['typo.test', 'does not resolve'],
+  ])('refuses the third address %s', (address, message) =>
+    expectRefusal(() => init({}, `10.0.0.1 10.0.0.2 ${address}`), message),
+  );
+
+  it.each<[Partial<InitOptions>, string]>([
+    [{ dir: '/deploy' }, 'exists'],
+    [{ dataDir: 'data' }, 'absolute'],
+    [{ backup: 'file:/home/backup' }, 'sandbox'],
+    [{ backup: 'file:/var/lib/streambus/backup' }, 'inside'],
+    [{ backup: bucket.backup }, 'need credentials'],
+    [{ backupCredentials: '/key' }, 'needs --backup'],
+    [{ set: ['proceses=2'] }, 'processes'],
+    [{ set: ['node.id=2'] }, 'cannot change'],
+  ])('refuses wrong options (%#)', (options, message) => expectRefusal(() => init(options), message));
+
+  it.each([
+    [key + key, 'several'],
+    [`${key}aws_session_token=a`, 'expires'],
+    ['top-secret', 'must have'],
+  ])('refuses unfit credentials (%#)', async (text, message) => {
+    await write('/key', text);
+    await expectRefusal(() => init(bucket), message);
+  });
+
+  it('reads credentials that are written as variables', async () => {
+    await write('/key', 'export AWS_ACCESS_KEY_ID="KEY"\r\nAWS_SECRET_ACCESS_KEY=top-secret\r\n');
+    await init(bucket);
+    expect(await read('/c/broker-2/aws-credentials')).toBe(`[default]\n${key}`);
+  });
+
+  it('refuses a bucket that is missing, read-only or ignores conditions, unless told not to check', async () => {
+    s3.ignoresConditions = true;
+    await expectRefusal(() => init(bucket), 'ignores the conditions');
+    s3.fault = ({ method }) => (method === 'PUT' ? s3Failure(403, 'AccessDenied') : undefined);
+    await expectRefusal(() => init(bucket), 'AccessDenied');
+    s3.fault = () => s3Failure(404, 'NoSuchBucket');
+    await expectRefusal(() => init(bucket), 'the bucket does not exist');
+    expect(await init({ ...bucket, check: false })).toContain('is not checked yet');
+    await expectRefusal(install, 'the bucket does not exist');
+    await install({ backupCheck: false });
+  });
+
+  it('refuses the location of an earlier cluster with the same addresses', async () => {
+    const backup = bucket.backup.replace('main', 'used');
+    const store = openObjectStore(backup, { environment: { AWS_ACCESS_KEY_ID: 'KEY', AWS_SECRET_ACCESS_KEY: 'b' } });
+    const peers = three.split(' ').map((host, index) => ({ id: index + 1, address: { host, port: 9093 } }));
+    await store.put(`${clusterIdOf(peers)}/identity`, Buffer.from('a'));
+    await store.close();
+    await expectRefusal(() => init({ ...bucket, backup }), 'an earlier cluster');
+  });
+
+  it('leaves nothing when it cannot write all files', async () => {
+    machine.disk.setCapacity(machine.disk.usedBytes + 5000);
+    await expectRefusal(init, 'bytes are free');
+  });
+});
+
+describe('cluster install', () => {
+  it('installs private files, runs doctor as the user before the start, and repeats without a change', async () => {
+    await init(bucket);
+    const before = await filesIn();
+    const [plan] = (await install({ dryRun: true })).split('\n\n');
+    expect([await filesIn(), machine.changes]).toEqual([before, []]);
+    expect(await install()).toContain(plan);
+    for (const name of ['broker.pem', 'broker.json', 'admin.password', 'aws-credentials']) {
+      expect(await read(`/etc/streambus/${name}`)).toBe(await read(`/c/broker-1/${name}`));
+      expect(machine.facts.get(`/etc/streambus/${name}`)).toEqual({ uid: 0, gid: 900, mode: 0o640 });
+    }
+    expect(machine.facts.get('/var/lib/streambus')).toEqual({ uid: 901, gid: 900, mode: 0o750 });
+    expect(await read(unitPath)).toContain(
+      'ExecStart="/usr/bin/node" "/usr/lib/streambus.js" start --config /etc/streambus\nEnvironment=AWS_SHARED_',
+    );
+    expect(machine.changes.splice(0).join('\n')).toMatch(/^901: .* doctor .*start streambus$/ms);
+    await install();
+    expect(machine.changes.filter((line) => !/doctor|daemon-reload|enable/.test(line))).toEqual([]);
+  });
+
+  it('completes a run that failed at any kind of step', async () => {
+    const state = async () => [
+      await Promise.all(Object.keys(await filesIn()).map((path) => machine.inspect(path))),
+      machine.isActive,
+    ];
+    await init();
+    await install();
+    const expected = await state();
+    for (const failing of machine.changes.filter(
+      (line) => !/broker\.pem|admin\.password|chown .*installing/.test(line),
+    )) {
+      await reset();
+      await init();
+      machine.fails = (line) => line === failing;
+      await expect(install()).rejects.toThrow('run the command again');
+      expect(machine.isActive).toBe(false);
+      machine.fails = () => false;
+      await install();
+      expect(await state()).toEqual(expected);
+    }
+  });
+
+  it.each<[string, () => unknown]>([
+    ['needs root', () => Object.assign(machine, { isRoot: false })],
+    ['--no-service', () => machine.disk.remove('/run/systemd')],
+    ['install broker-2 here', () => Object.assign(machine, { addresses: ['10.0.0.2'] })],
+    ['this machine has 10.9.9.9', () => Object.assign(machine, { addresses: ['127.0.0.1', '10.9.9.9'] })],
+    ['key of the CA', () => write('/c/broker-1/authority.key', 'a')],
+    ['has no admin.password', () => machine.disk.remove('/c/broker-1/admin.password')],
+    ['is empty', () => write('/c/broker-1/admin.password', '')],
+    [
+      'not a certificate of broker 1',
+      async () => write('/c/broker-1/broker.pem', await read('/c/broker-2/broker.pem')),
+    ],
+    ['not for 10.0.0.1', () => certs('add --broker 1=10.9.9.9 --replace')],
+    ['set up in another way', () => write('/etc/streambus/server.properties', 'node.id=1')],
+    ['not written by this command', () => write(unitPath, '[Unit]')],
+    ['running with other settings', () => Object.assign(machine, { isActive: true })],
+    ['this is the directory of broker 1', () => writeData(2)],
+    ['--use-data', () => writeData(1)],
+    ["not a broker's data", () => write('/var/lib/streambus/photo', 'a')],
+    ['is in /home', () => Object.assign(machine, { script: '/home/ann/streambus.js' })],
+    ['is in /root', () => machine.facts.set('/usr/bin/node', { realPath: '/root/.nvm/node' })],
+    [
+      'fails for an unprivileged user',
+      () => Object.assign(machine, { fails: (line: string) => line.startsWith('65534') }),
+    ],
+  ])('changes nothing: %s', async (message, prepare) => {
+    await init();
+    await prepare();
+    await expectRefusal(install, message);
+  });
+
+  it('refuses the files of another broker or cluster, also with --replace', async () => {
+    await init();
+    await init({ dir: '/other' });
+    await install();
+    const replace = ['broker.pem', 'broker.json', 'authority.pem'];
+    await expectRefusal(() => install({ replace }, '/c/broker-2'), 'this machine has broker 1');
+    await expectRefusal(() => install({ replace }, '/other/broker-1'), 'their CAs differ');
+    await write('/c/broker-1/broker.pem', await read('/other/broker-1/broker.pem'));
+    await expectRefusal(() => install({ replace }), 'has not issued it');
+  });
+
+  it('installs renewed certificates only when told to, and saves the old key', async () => {
+    await init();
+    await install();
+    const old = await read('/c/broker-1/broker.pem');
+    await certs('renew --authority');
+    expect(await read('/c/prometheus/authority.pem')).toBe(await read('/c/authority.pem'));
+    expect(await install()).toContain('not installed without --replace broker.pem');
+    expect(await read('/etc/streambus/broker.pem')).toBe(old);
+    await install({ replace: ['broker.pem', 'authority.pem'] });
+    expect(await read('/etc/streambus/broker.pem')).toBe(await read('/c/broker-1/broker.pem'));
+    expect(await read('/etc/streambus/broker.pem.old-1')).toBe(old);
+  });
+
+  it('lets a replacement join, and never gives it peers again', async () => {
+    await init();
+    await expectRefusal(() => install({ join: '10.0.0.1' }), 'another broker');
+    await install({ join: '10.0.0.2' });
+    await write(
+      '/c/broker-1/broker.json',
+      JSON.stringify({ ...(await settingsIn('/c/broker-1')), 'broker.rack': 'a' }),
+    );
+    expect(await install({ replace: ['broker.json'] })).toContain('when you restart it');
+    const { peers, join, 'broker.rack': rack } = await settingsIn('/etc/streambus');
+    expect([peers, join, rack]).toEqual([undefined, '10.0.0.2:9093', 'a']);
+  });
+
+  it('installs a broker of "certs add", which has the secrets of the others', async () => {
+    await init(bucket);
+    await certs('add --broker 4=10.0.0.4');
+    machine.addresses = ['10.0.0.4'];
+    await install({}, '/c/broker-4');
+    expect(await read('/etc/streambus/aws-credentials')).toContain(key);
+  });
+
+  it('installs a broker of "certs create" on data that was moved here, without systemd', async () => {
+    await certs('create --broker 1=10.0.0.1');
+    await write('/var/lib/streambus/streambus-data/broker.json', '{"clusterId":"old","nodeId":1}');
+    await machine.disk.remove('/run/systemd');
+    const data = await filesIn('/var');
+    expect(await install({ service: false, useData: true })).toContain('/usr/bin/node /usr/lib/streambus.js start');
+    expect(await filesIn('/var')).toEqual(data);
+    expect(machine.changes.join()).not.toContain('systemctl');
+  });
+
+  it('recognizes a machine behind NAT by its second address, or by an option', async () => {
+    await init({}, '203.0.113.1,10.0.0.1 203.0.113.2 203.0.113.3');
+    expect(await install({ dryRun: true })).toContain('Plan for broker 1');
+    await expectRefusal(() => install({}, '/c/broker-2'), '--behind-nat');
+    expect(await install({ behindNat: true, start: false }, '/c/broker-2')).toContain('is installed');
+    expect(machine.isActive).toBe(false);
+  });
+
+  it("opens the sandbox for its directories, takes the user id of the share, and the system's Node", async () => {
+    await init({ backup: 'file:/mnt/backup', dataDir: '/data/a b', set: ['processes=2'] });
+    await expectRefusal(install, '/mnt/backup does not exist');
+    await write('/mnt/backup/other', 'a');
+    await expectRefusal(install, 'belongs to the user id 0');
+    machine.facts.set('/mnt/backup', { uid: 777 });
+    machine.nodePath = '/root/.nvm/node';
+    await write(machine.nodePath, 'node');
+    await install();
+    expect(machine.changes).toContain('777: test -w /mnt/backup');
+    const unit = await read(unitPath);
+    for (const line of [
+      'RequiresMountsFor="/data/a b"',
+      'ReadWritePaths="/data/a b"',
+      'ReadWritePaths="-/mnt/backup"',
+      'MemoryMax=8G',
+      'ExecStart="/usr/bin/node"',
+    ])
+      expect(unit).toContain(`\n${line}`);
+  });
+
+  it('fails if the broker exits at its start', async () => {
+    await init();
+    machine.fails = (line) => line.includes('is-active');
+    await expect(install()).rejects.toThrow('the broker has exited');
+  });
+});
