@@ -35,6 +35,7 @@ export { type CheckedToken, createOAuthBearerExchange, type TokenCheck } from '.
 export { createPlainExchange, type PasswordCheck } from './sasl/plain.ts';
 export { createScramExchange, type ScramOptions, type ScramUser } from './sasl/scram.ts';
 export {
+  revokingSaltPrefix,
   type ScramCredential,
   type ScramKeys,
   type ScramMechanism,

@@ -1,8 +1,11 @@
-import { assert, formatAddress, type SocketAddress } from '@streambus/runtime';
+import { apis } from '@streambus/kafka';
+import { assert, checkResult, formatAddress, is, type SocketAddress, type Timer } from '@streambus/runtime';
 import type { Principal } from '@streambus/security';
+import { silence } from './authentication/authentication-response.ts';
 import type { AuthenticationRefusal, Session } from './authentication/authentication-steps.ts';
 import { type AuthenticatingConnection, ConnectionAuthenticator } from './authentication/connection-authenticator.ts';
 import type { LoginService } from './authentication/login-service.ts';
+import { respondToOwnRemoval } from './authentication/own-removal.ts';
 import { type SessionConnection, SessionRoutes } from './authentication/session-routes.ts';
 import type { ConnectionOptions, SharedDependencies } from './connection-options.ts';
 import { RequestError } from './errors.ts';
@@ -12,6 +15,9 @@ import type { RequestPipeline, RequestRoutes } from './request-pipeline.ts';
 import type { RequestRouter } from './request-router.ts';
 
 const defaultMaxLoginFrameBytes = 64 * 1024;
+
+/** How long a client that has revoked its own session can take to learn the result. */
+const revocationGraceMs = 5000;
 
 /** What a {@link ClientIdentity} needs from its connection. */
 export interface IdentityOwner {
@@ -29,7 +35,7 @@ export interface IdentityOwner {
   fail(thrown: unknown, explanation?: string): void;
 }
 
-/** Who the client of a connection is: its first authentication, and the renewals of its session (KIP-368). */
+/** Who the client of a connection is: its first authentication, the renewals of its session (KIP-368), and its revocation. */
 export class ClientIdentity {
   readonly #options: ConnectionOptions;
   readonly #dependencies: SharedDependencies;
@@ -37,6 +43,8 @@ export class ClientIdentity {
   #principal: Principal;
   #routes: RequestRoutes | undefined;
   #authenticator: ConnectionAuthenticator | undefined;
+  #stopWatching: (() => void) | undefined;
+  #graceTimer: Timer | undefined;
 
   /** @param principal - applies until the client authenticates */
   constructor(
@@ -74,6 +82,12 @@ export class ClientIdentity {
   /** The client speaks HTTP, where each request is authenticated. */
   cancelAuthentication(): void {
     this.#authenticator = undefined;
+  }
+
+  /** Call when the connection has closed. */
+  close(): void {
+    this.#stopWatching?.();
+    this.#graceTimer?.cancel();
   }
 
   #startAuthentication(service: LoginService, router: RequestRouter): ConnectionAuthenticator {
@@ -126,6 +140,30 @@ export class ClientIdentity {
       'a client authenticated',
     );
     onLogin(mechanism, true);
+    const { login } = this.#options;
+    if (login?.onRevoked === undefined || this.#owner.signal.aborted) return;
+    this.#stopWatching?.();
+    const stop = login.onRevoked(principal, () => this.#revoke());
+    this.#stopWatching = checkResult('login.onRevoked', stop, is.function);
+  }
+
+  /** No further request reaches a handler. Only a change of credentials, which may be the cause, gets its response. */
+  #revoke(): void {
+    const owner = this.#owner;
+    if (!owner.pipeline.isHandling(apis.alterUserScramCredentials.key)) {
+      owner.drain();
+      owner.expire();
+      return;
+    }
+    this.#graceTimer = this.#dependencies.clock.setTimer(revocationGraceMs, () => owner.expire());
+    this.#routes = {
+      route: () => undefined,
+      dispatch: (frame, header) => {
+        const response = respondToOwnRemoval(this.#principal.name, frame, header);
+        if (response === undefined) owner.drain();
+        return response ?? silence;
+      },
+    };
   }
 
   #refuseAuthentication({ reason, user, mechanism }: AuthenticationRefusal): void {

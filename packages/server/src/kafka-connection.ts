@@ -262,6 +262,7 @@ export class KafkaConnection implements BufferHolder {
     if (error !== undefined) logger.debug({ err: error }, 'lost a client connection');
     this.#closed.abort(connectionClosed);
     this.#pipeline.close();
+    this.#identity.close();
     onClosed(this);
   }
 }

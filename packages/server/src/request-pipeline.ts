@@ -115,6 +115,11 @@ export class RequestPipeline {
     return this.#draining;
   }
 
+  /** Whether the requests in progress belong to this API. */
+  isHandling(apiKey: number): boolean {
+    return this.#pending[0]?.route?.handler.api.key === apiKey;
+  }
+
   markActive(): void {
     this.#lastActiveMs = this.#dependencies.clock.monotonicMs();
   }

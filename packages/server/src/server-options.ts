@@ -54,8 +54,9 @@ const isLoginService: Rule = [
     is.number()[0](value['failureDelayMs']) &&
     is.optional(is.number())[0](value['maxSessionMs']) &&
     is.optional(is.function)[0](value['isStale']) &&
+    is.optional(is.function)[0](value['onRevoked']) &&
     typeof value['start'] === 'function',
-  'a LoginService with mechanisms, failureDelayMs, start and optionally maxSessionMs and isStale',
+  'a LoginService with mechanisms, failureDelayMs, start and optionally maxSessionMs, isStale and onRevoked',
 ];
 
 function listenerShape() {

@@ -6,7 +6,7 @@ import {
   type ReadinessCheck,
   startAdminServer,
 } from '@streambus/admin-listener';
-import { createSaslService, openAdminTls, openDelegationTokens } from '@streambus/authentication';
+import { createSaslService, openAdminTls, openDelegationTokens, type SaslService } from '@streambus/authentication';
 import { ClusterCalls, openConsole } from '@streambus/console/in-process';
 import type { BrokerServices, DelegationTokens } from '@streambus/handlers';
 import { idForOutside } from '@streambus/metadata';
@@ -14,7 +14,7 @@ import { type MetricsSources, metricsOf, readinessOfStart } from '@streambus/mon
 import { connectRegistry, decodeBatch, type RegistryHandle, serveRegistry } from '@streambus/registry/service';
 import { assert, type SocketAddress } from '@streambus/runtime';
 import { createNodeDisk } from '@streambus/runtime/node';
-import type { HttpClient, LoginService } from '@streambus/server';
+import type { HttpClient } from '@streambus/server';
 import { adminLoginOf, clientListenersOf } from '@streambus/settings';
 import { consolePageDirectory } from '../loading/package-paths.ts';
 import { bindClientListeners, type ClientListeners } from './client-listeners.ts';
@@ -46,9 +46,9 @@ export async function bindListeners(foundation: Foundation): Promise<Listeners> 
   const delegationTokens = await openDelegationTokens(config, ports.files);
   // Clients get half of the shutdown timeout, so that they are disconnected before it expires.
   closers.add(() => server.close(config.shutdownTimeoutMs / 2));
-  const state = () => attached(backend).kernel.store.state;
+  const store = () => attached(backend).kernel.store;
   const isStale = (): boolean => backend?.kernel.isolation?.isBehind === true;
-  const login = { ...createSaslService(config, { ...ports, state, delegationTokens, stopping }), isStale };
+  const login = { ...createSaslService(config, { ...ports, store, delegationTokens, stopping }), isStale };
   const serveHttp = (client: HttpClient, isEncrypted: boolean): (() => void) =>
     serveRegistry(attached(backend).registry, client, isEncrypted);
   const clients = await bindClientListeners(
@@ -86,7 +86,7 @@ function attached(backend: Backend | undefined): Backend {
 }
 
 interface AdminDependencies {
-  readonly login: LoginService;
+  readonly login: SaslService;
   readonly calls: ClusterCalls;
   /** Undefined while the broker starts. */
   backend(): Backend | undefined;
@@ -109,6 +109,7 @@ async function bindAdmin(
       isSupervised,
       calls,
       checkLogin,
+      onRevoked: login.onRevoked,
       files: createNodeDisk(),
       pageDirectory: consolePageDirectory,
       identity() {

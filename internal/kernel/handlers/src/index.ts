@@ -21,6 +21,7 @@ export { type ReadPosition, readPositions } from './groups/read-positions.ts';
 export type { BrokerAppendHooks, BudgetRefusal, ProduceHooks, Replacement } from './records/produce-hooks.ts';
 export { maxRecordErrors } from './records/request-budget.ts';
 export { clusterErrorName } from './responses/cluster-errors.ts';
+export { hasRevokingSalt } from './security/revoking-salt.ts';
 export { type DelegationTokens, TokenSecrets } from './services/delegation-tokens.ts';
 export { followLostBrokers } from './services/present-brokers.ts';
 export type { BrokerServices } from './services/services.ts';

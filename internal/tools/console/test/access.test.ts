@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { request } from 'node:http';
 import { apiRoutes } from '@streambus/console';
 import { useBroker } from '@streambus-testing/broker';
 import { describe, expect, it } from 'vitest';
@@ -8,7 +10,7 @@ const test = useBroker({
   config: {
     adminListen: { host: '127.0.0.1', port: 0 },
     authorizerClassName: 'StandardAuthorizer',
-    superUsers: 'User:ANONYMOUS',
+    superUsers: 'User:ANONYMOUS;User:leaver',
   },
 });
 
@@ -65,4 +67,24 @@ describe('access in the console', () => {
       { name: 'PLAINTEXT', protocol: 'PLAINTEXT', host, port, mechanisms: [], clientCertificate: 'none' },
     ]);
   });
+});
+
+it('a user that removes itself gets the response, and loses its session and its other requests', async () => {
+  const login = { user: 'leaver', password: 'secret' };
+  await callApi(test.broker, access.setPassword, { names: login, body: { password: login.password } });
+  const api = `http://127.0.0.1:${test.broker.adminAddress?.port}/api/v1`;
+  const json = { 'content-type': 'application/json' };
+  const session = await fetch(`${api}/session`, { method: 'POST', headers: json, body: JSON.stringify(login) });
+  const headers = { ...json, cookie: session.headers.get('set-cookie')?.split(';')[0] ?? '' };
+  const upload = request(`${api}/users/leaver`, {
+    method: 'PUT',
+    headers: { ...headers, expect: '100-continue', 'content-length': 20 },
+  });
+  await once(upload, 'continue');
+  const [[error], removal] = await Promise.all([
+    once(upload, 'error'),
+    fetch(`${api}/users/leaver`, { method: 'DELETE', headers }),
+  ]);
+  expect([error.code, removal.status]).toEqual(['ECONNRESET', 204]);
+  expect(await (await fetch(`${api}/session`, { headers })).json()).toMatchObject({ user: 'User:ANONYMOUS' });
 });

@@ -75,7 +75,7 @@ export interface Admin {
   users(): Promise<readonly UserSummary[]>;
   /** Creates a user, or changes its password. Only a salted hash is sent. */
   setPassword(user: string, password: string, options?: PasswordOptions): Promise<void>;
-  /** Deletes the credentials of a user. Its ACLs and quotas stay. */
+  /** Deletes the credentials of a user. StreamBus brokers close its connections. Its ACLs and quotas stay. */
   deleteUser(user: string): Promise<void>;
 
   /** Lists the quotas of the entities that match the filter, or all quotas if there is no filter. */

@@ -117,7 +117,11 @@ const resetOptions = withFields(
   },
   'reject',
 );
-const passwordOptions = withFields('the argument options', { mechanisms: any, iterations: any }, 'warn');
+const passwordOptions = withFields(
+  'the argument options',
+  { mechanisms: any, iterations: any, disconnect: any },
+  'warn',
+);
 const entityName = (field: string): Check =>
   optional(is(field, 'a name, or null for the default', (value) => value === null || typeof value === 'string'));
 const entityFields = { user: entityName('user'), clientId: entityName('clientId'), ip: entityName('ip'), values: any };

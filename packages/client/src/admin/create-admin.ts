@@ -51,12 +51,12 @@ export function createAdmin(link: ClusterLink): Admin {
       addAccessRules: (rules) => addAccessRules(link, rules),
       deleteAccessRules: (filter) => deleteAccessRules(link, filter),
       users: () => withRetries(link, 'list users', (transport) => listUsers(transport)),
-      setPassword: (user, password, { mechanisms, iterations } = {}) => {
-        const hashing = { mechanisms: copyArray(mechanisms), iterations };
+      setPassword: (user, password, { mechanisms, iterations, disconnect } = {}) => {
+        const own = { mechanisms: copyArray(mechanisms), iterations, disconnect };
         return withRetries(link, `set the password of ${user}`, async (transport) => {
           if (typeof password !== 'string' || password === '')
             throw new ClientError('CLIENT_INVALID', `the password of ${user} must be a non-empty string`);
-          await setPassword(transport, link.ports.random, user, password, hashing);
+          await setPassword(transport, link.ports.random, user, password, own);
         });
       },
       deleteUser: (user) => deleteUserWithRetries(link, user),

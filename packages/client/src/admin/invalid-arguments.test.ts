@@ -47,3 +47,14 @@ it('rejects mechanisms that are not an array', async () => {
     message: 'mechanisms is "SCRAM-SHA-256"; it must be an array',
   });
 });
+
+it.each([
+  [errorCodes.DUPLICATE_RESOURCE, 'nothing was changed'],
+  [errorCodes.UNSUPPORTED_SASL_MECHANISM, 'has refused'],
+  [errorCodes.NONE, 'may have changed'],
+])('fails if a broker responds with %i, and does not confirm that it disconnects', async (errorCode, message) => {
+  const call = vi.fn().mockResolvedValue({ results: [{ errorCode, errorMessage: null }] });
+  const random = { bytes: (length: number) => new Uint8Array(length) };
+  await expect(setPassword({ call }, random, 'ann', 'secret', { disconnect: true })).rejects.toThrow(message);
+  expect(call).toHaveBeenCalledOnce();
+});

@@ -53,3 +53,9 @@ export function scramKeys(mechanism: ScramMechanism, saltedPassword: Uint8Array)
     serverKey: createHmac(hash, saltedPassword).update('Server Key').digest(),
   };
 }
+
+/**
+ * The first bytes, in ASCII, of the salt of a credential that ends the earlier sessions of its user on StreamBus brokers.
+ * As a part of the credential, it reaches every broker and mirror together with the new password.
+ */
+export const revokingSaltPrefix: string = '\0revoke\0';

@@ -15,8 +15,8 @@ import {
   type ManualClock,
 } from '@streambus/runtime/testing';
 import { createPlainExchange } from '@streambus/security';
-import { expect, it } from 'vitest';
-import type { Handler } from '../handler.ts';
+import { describe, expect, it } from 'vitest';
+import type { AnyHandler, Handler } from '../handler.ts';
 import { KafkaServer } from '../kafka-server.ts';
 import { RequestRouter } from '../request-router.ts';
 import { createServerMetrics } from '../server-metrics.ts';
@@ -51,16 +51,20 @@ interface TestClient {
   call<A extends Api>(api: A, version: number, request: RequestInputOf<A>): Promise<unknown>;
 }
 
-async function startServer(maxSessionMs = 0): Promise<Bench> {
+async function startServer(
+  maxSessionMs = 0,
+  own: Partial<LoginService> = {},
+  more: readonly AnyHandler[] = [],
+): Promise<Bench> {
   const clock = createManualClock();
   const network = createMemoryNetwork({ clock });
   const metrics = createServerMetrics();
   const server = new KafkaServer(
-    { ...defaultServerOptions, login: { ...login, maxSessionMs } },
+    { ...defaultServerOptions, login: { ...login, maxSessionMs, ...own } },
     { network, clock, logger: silentLogger, metrics, onFatal: (error) => expect.unreachable(error.message) },
   );
   const address = await server.bind({ host: '127.0.0.1', port: 0 });
-  server.open(new RequestRouter(handlers, (api) => metrics.request(api), clock));
+  server.open(new RequestRouter([...handlers, ...more], (api) => metrics.request(api), clock));
   return {
     clock,
     async exchange(chunks) {
@@ -218,4 +222,75 @@ it.each([
   await clock.advance(60_000);
   expect(logger.lines.map(({ message }) => message)).toContain(`closed a connection: ${why}`);
   await clock.until(server.close(0));
+});
+
+describe.each([0, 60_000])('a revoked session with a lifetime of %i', (maxSessionMs) => {
+  const removal = (name: string) => ({ deletions: [{ name, mechanism: 1 }], upsertions: [] });
+
+  async function start() {
+    const listeners = new Map<() => void, string>();
+    const revoke = (): void => {
+      for (const [listener, name] of listeners) if (name === 'ann') listener();
+    };
+    const revoking = (api: Api, response: object): AnyHandler => ({
+      api,
+      handle: () =>
+        Promise.resolve()
+          .then(revoke)
+          .then(() => ({ throttleTimeMs: 0, ...response })),
+    });
+    const onRevoked: LoginService['onRevoked'] = ({ name }, listener) => {
+      if (name === 'gone') listener();
+      listeners.set(listener, name);
+      return () => listeners.delete(listener);
+    };
+    const bench = await startServer(maxSessionMs, { onRevoked }, [
+      revoking(apis.alterUserScramCredentials, { results: [] }),
+      revoking(apis.listGroups, { errorCode: 0, groups: [] }),
+    ]);
+    const connectAs = async (name: string): Promise<TestClient> => {
+      const client = await bench.connect();
+      // A session with a lifetime is renewed once.
+      for (let round = 0; round < (maxSessionMs > 0 ? 2 : 1); round++) {
+        await client.call(apis.saslHandshake, 1, { mechanism: 'PLAIN' });
+        await client.call(apis.saslAuthenticate, 2, plain(`\0${name}\0secret`));
+      }
+      return client;
+    };
+    return { ...bench, connectAs, connected: () => [...listeners.values()] };
+  }
+
+  it('is closed, idle or not, and gets no response', async () => {
+    await using bench = await start();
+    for (const name of ['ann', 'bob', 'gone']) await bench.connectAs(name);
+    const busy = await bench.connectAs('ann');
+    expect(bench.connected()).toEqual(['ann', 'bob', 'ann']);
+    expect(await busy.call(apis.listGroups, 0, {})).toBe('closed');
+    expect(bench.connected()).toEqual(['bob']);
+  });
+
+  it('can finish the removal of its own user', async () => {
+    await using bench = await start();
+    const client = await bench.connectAs('ann');
+    const remove = () => client.call(apis.alterUserScramCredentials, 0, removal('ann'));
+    expect([await remove(), await remove()]).toMatchObject([{ results: [] }, { results: [{ errorCode: 91 }] }]);
+    await bench.clock.advance(5000);
+    expect(bench.connected()).toEqual([]);
+  });
+
+  it('can do nothing else after that removal', async () => {
+    await using bench = await start();
+    const upsertions = [
+      { name: 'ann', mechanism: 1, iterations: 4096, salt: Buffer.of(1), saltedPassword: Buffer.of(1) },
+    ];
+    for (const next of [
+      (client: TestClient) => client.call(apis.metadata, 9, metadata),
+      (client: TestClient) => client.call(apis.alterUserScramCredentials, 0, removal('bob')),
+      (client: TestClient) => client.call(apis.alterUserScramCredentials, 0, { ...removal('ann'), upsertions }),
+    ]) {
+      const client = await bench.connectAs('ann');
+      await client.call(apis.alterUserScramCredentials, 0, removal('ann'));
+      expect(await next(client)).toBe('closed');
+    }
+  });
 });

@@ -1,5 +1,5 @@
 import type { SocketAddress } from '@streambus/runtime';
-import type { SaslExchange } from '@streambus/security';
+import type { Principal, SaslExchange } from '@streambus/security';
 
 /** A client that is authenticating. */
 export interface LoginClient {
@@ -24,6 +24,14 @@ export interface LoginService {
    * retries, and an accepted one must reauthenticate within five seconds. Default: never.
    */
   readonly isStale?: () => boolean;
+  /**
+   * Calls the listener once the credentials behind a principal are revoked, or at once if they already are. The server
+   * then closes the connection. Default: sessions are never revoked.
+   *
+   * @param principal - the very object that an exchange has accepted
+   * @returns a function that removes the listener
+   */
+  readonly onRevoked?: (principal: Principal, listener: () => void) => () => void;
   /** Starts a SASL exchange. @param mechanism - one of {@link mechanisms} */
   start(mechanism: string, client: LoginClient): SaslExchange;
 }

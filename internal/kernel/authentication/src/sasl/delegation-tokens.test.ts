@@ -20,10 +20,15 @@ const token: DelegationToken = {
 
 function usersOf(tokens: readonly DelegationToken[], isOn = true): TokenUsers {
   const delegationTokens = sortedMapOf(tokens.map((each) => [each.tokenId, each]));
-  return new TokenUsers(isOn ? { secrets, maxLifetimeMs: 1, renewalMs: 1 } : undefined, () => ({ delegationTokens }), {
-    clock,
-    random: createSeededRandom(1),
-  });
+  return new TokenUsers(
+    isOn ? { secrets, maxLifetimeMs: 1, renewalMs: 1 } : undefined,
+    () => ({ delegationTokens }),
+    {
+      clock,
+      random: createSeededRandom(1),
+    },
+    { track: (principal) => principal },
+  );
 }
 
 it.each(['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)(

@@ -5,6 +5,7 @@ import { parsePrincipal, type ScramMechanism, type ScramUser } from '@streambus/
 import type { BrokerConfig } from '@streambus/settings';
 import { readPasswordFile } from './password-file.ts';
 import { createCredential, type NamedCredential } from './password-hashing.ts';
+import type { Revocations } from './revocations.ts';
 
 const keyFile = 'delegation.token.secret.key.file';
 
@@ -38,6 +39,7 @@ export class TokenUsers {
   readonly #tokens: DelegationTokens | undefined;
   readonly #state: () => Pick<MetadataState, 'delegationTokens'>;
   readonly #ports: { readonly clock: Clock; readonly random: Random };
+  readonly #revocations: Pick<Revocations, 'track'>;
   /** Hundreds of clients may share a token, and computing a credential takes milliseconds. */
   readonly #credentials = new WeakMap<DelegationToken, Map<ScramMechanism, Promise<NamedCredential>>>();
 
@@ -45,7 +47,9 @@ export class TokenUsers {
     tokens: DelegationTokens | undefined,
     state: () => Pick<MetadataState, 'delegationTokens'>,
     ports: { readonly clock: Clock; readonly random: Random },
+    revocations: Pick<Revocations, 'track'>,
   ) {
+    this.#revocations = revocations;
     this.#tokens = tokens;
     this.#state = state;
     this.#ports = ports;
@@ -65,6 +69,7 @@ export class TokenUsers {
       known.get(mechanism) ??
       createCredential(password, { mechanism, iterations, salt: this.#ports.random.bytes(saltBytes) });
     known.set(mechanism, credential);
-    return { credential: await credential, principal: { ...owner, tokenId }, expiresMs: token.expiresMs };
+    const principal = this.#revocations.track({ ...owner, tokenId });
+    return { credential: await credential, principal, expiresMs: token.expiresMs };
   }
 }

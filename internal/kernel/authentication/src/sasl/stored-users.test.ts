@@ -9,7 +9,11 @@ const client: PasswordClient = { remoteAddress: { host: 'a' }, signal: new Abort
 
 it('forgets a password that was right when the user gets another one, or is removed', async () => {
   let { scramCredentials } = createMetadataStateMachine().state;
-  const users = new StoredUsers(() => scramCredentials, { clock: createManualClock(), random: createSeededRandom(1) });
+  const users = new StoredUsers(
+    () => scramCredentials,
+    { clock: createManualClock(), random: createSeededRandom(1) },
+    { track: (principal) => principal },
+  );
   const setPassword = async (password: string): Promise<void> => {
     const credential = await createCredential(password, {
       mechanism: 'SCRAM-SHA-256',
@@ -37,7 +41,11 @@ it('the credential that was set last has the password', async () => {
   ]);
   const outdated = { ...first, isOutdated: true as const };
   let scramCredentials = createMetadataStateMachine().state.scramCredentials.set('alice', [outdated, last]);
-  const users = new StoredUsers(() => scramCredentials, { clock: createManualClock(), random: createSeededRandom(1) });
+  const users = new StoredUsers(
+    () => scramCredentials,
+    { clock: createManualClock(), random: createSeededRandom(1) },
+    { track: (principal) => principal },
+  );
   const accepted = async (): Promise<readonly boolean[]> =>
     Promise.all(
       ['old', 'new'].map(async (password) => (await users.checkPassword('alice', password, client)) !== undefined),

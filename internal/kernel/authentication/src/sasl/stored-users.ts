@@ -4,6 +4,7 @@ import type { Clock, Random } from '@streambus/runtime';
 import type { Principal, ScramMechanism, ScramUser } from '@streambus/security';
 import { matchesPassword, type NamedCredential } from './password-hashing.ts';
 import { type PasswordClient, PasswordQueue } from './password-queue.ts';
+import type { Revocations } from './revocations.ts';
 
 type Users = MetadataState['scramCredentials'];
 
@@ -19,6 +20,7 @@ const firstCredential: NamedCredential = {
 /** The users whose credentials are in the metadata. */
 export class StoredUsers {
   readonly #current: () => Users;
+  readonly #revocations: Pick<Revocations, 'track'>;
   readonly #queue: PasswordQueue;
   /** A secret that only this process knows. */
   readonly #memoryKey: Uint8Array;
@@ -26,7 +28,12 @@ export class StoredUsers {
   readonly #known = new Map<string, { readonly credential: NamedCredential; readonly code: Uint8Array }>();
   #standIn: { readonly users: Users; readonly credential: NamedCredential } | undefined;
 
-  constructor(current: () => Users, { clock, random }: { readonly clock: Clock; readonly random: Random }) {
+  constructor(
+    current: () => Users,
+    { clock, random }: { readonly clock: Clock; readonly random: Random },
+    revocations: Pick<Revocations, 'track'>,
+  ) {
+    this.#revocations = revocations;
     this.#current = current;
     this.#queue = new PasswordQueue(clock);
     this.#memoryKey = random.bytes(32);
@@ -37,7 +44,7 @@ export class StoredUsers {
     const credential = this.#current()
       .get(name)
       ?.find((each) => each.mechanism === mechanism);
-    return credential && { credential, principal: { type: 'User', name } };
+    return credential && { credential, principal: this.#revocations.track({ type: 'User', name }) };
   }
 
   /**
@@ -49,8 +56,9 @@ export class StoredUsers {
    */
   async checkPassword(name: string, password: string, client: PasswordClient): Promise<Principal | undefined> {
     const principal = { type: 'User', name };
-    if (this.#remembers(name, password)) return principal;
+    if (this.#remembers(name, password)) return this.#revocations.track(principal);
     const isCorrect = await this.#queue.run(client, async () => {
+      if (this.#current().has(name)) this.#revocations.track(principal);
       // Another connection may have authenticated with it meanwhile.
       if (this.#remembers(name, password)) return true;
       const credential = decisive(this.#current().get(name));

@@ -6,17 +6,20 @@ import {
 } from '@streambus/kafka';
 import {
   type ChangeScramCredentialsCommand,
+  highestLevelOf,
+  idForOutside,
   MetadataError,
   type ScramMechanism,
   submitEach,
   type UserCredentials,
 } from '@streambus/metadata';
 import { mapInTurns } from '@streambus/runtime';
-import { clusterResource, scramKeys } from '@streambus/security';
+import { clusterResource, scramKeys, scramMechanisms } from '@streambus/security';
 import type { Handler } from '@streambus/server';
 import { metadataErrorName } from '../responses/metadata-errors.ts';
 import type { BrokerServices } from '../services/services.ts';
 import { type Failure, failure, quoted, success } from './failure.ts';
+import { hasRevokingSalt } from './revoking-salt.ts';
 
 type CredentialServices = Pick<BrokerServices, 'authorizer' | 'clock' | 'store'>;
 
@@ -111,6 +114,11 @@ export function alterUserScramCredentialsHandler(
         );
         return { ...unthrottled, results: Array.from(counts.keys(), (user) => ({ user, ...refusal })) };
       }
+      const replaced = replacedUser(deletions, upsertions);
+      if (replaced !== undefined) {
+        const result = await replaceUser(services, replaced, upsertions);
+        return { ...unthrottled, results: [{ user: replaced, ...result }] };
+      }
       const failures = new Map<string, Failure>();
       const valid: (Deletion | Upsertion)[] = [];
       for (const change of [...deletions, ...upsertions]) {
@@ -132,6 +140,61 @@ export function alterUserScramCredentialsHandler(
       };
     },
   };
+}
+
+/** Brokers that support this metadata level close revoked sessions, even before the level is in force. */
+const revocationFromLevel = 17;
+
+/**
+ * The user of a request that changes a password and disconnects: it deletes mechanism 0, and sets credentials with
+ * revoking salts. Older brokers refuse such a request, and change nothing.
+ */
+function replacedUser(deletions: readonly Deletion[], upsertions: readonly Upsertion[]): string | undefined {
+  const [deletion] = deletions;
+  if (deletions.length !== 1 || deletion?.mechanism !== 0) return undefined;
+  if (upsertions.length === 0 || upsertions.length > mechanisms.size) return undefined;
+  return upsertions.every((each) => each.name === deletion.name && hasRevokingSalt(each)) ? deletion.name : undefined;
+}
+
+/** Removes a user, and so its delegation tokens, and creates it again. One log entry does both, so that no failure locks it out. */
+async function replaceUser(
+  { store }: CredentialServices,
+  user: string,
+  upsertions: readonly Upsertion[],
+): Promise<Failure> {
+  const [problem] = upsertions.flatMap((each) => problemOf(each) ?? []);
+  if (problem !== undefined) return problem;
+  const kind = 'changeScramCredentials';
+  const names = scramMechanisms.map((mechanism) => ({ user, mechanism }));
+  const empty = new Uint8Array();
+  // Removing a missing credential is refused. With placeholders, no concurrent change can make the batch fail.
+  const placeholders = names.map((name) => ({
+    ...name,
+    iterations: 1,
+    salt: empty,
+    storedKey: empty,
+    serverKey: empty,
+  }));
+  const commands: readonly ChangeScramCredentialsCommand[] = [
+    { kind, set: placeholders, remove: [] },
+    { kind, set: [], remove: names },
+    ...upsertions.map(commandOf),
+  ];
+  try {
+    const { brokers } = await store.read({ barrier: true });
+    // A fenced broker counts too, because it may still have clients.
+    for (const [id, broker] of brokers) {
+      if (highestLevelOf(broker) >= revocationFromLevel) continue;
+      const message = `broker ${idForOutside(id)} is too old to disconnect a user, so nothing was changed; upgrade it, or change the password without disconnecting and restart every broker`;
+      return failure('INVALID_REQUEST', message);
+    }
+    await store.batch({ commands });
+    // Clients require this confirmation.
+    return { ...success, errorMessage: 'disconnected' };
+  } catch (thrown) {
+    if (!(thrown instanceof MetadataError)) throw thrown;
+    return failureOf(thrown);
+  }
 }
 
 function countNames(users: readonly { readonly name: string }[]): ReadonlyMap<string, number> {

@@ -8,7 +8,7 @@ import {
 } from '@streambus/metadata';
 import { createLocalProposer } from '@streambus/metadata/testing';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
-import { openAuthorizer } from '@streambus/security';
+import { openAuthorizer, revokingSaltPrefix } from '@streambus/security';
 import type { Handler } from '@streambus/server';
 import { describe, expect, it, vi } from 'vitest';
 import { TokenSecrets } from '../services/delegation-tokens.ts';
@@ -173,5 +173,53 @@ describe('delegation tokens', () => {
       tokens: [],
     });
     expect(await callAs('ANONYMOUS')(apis.createDelegationToken, create)).toMatchObject(notAllowed);
+  });
+});
+
+describe('a password that disconnects', () => {
+  const upsertion = (mechanism: number, salt: string) => ({
+    name: 'ann',
+    mechanism,
+    iterations: 4096,
+    salt: Buffer.from(salt),
+    saltedPassword: Buffer.from(salt),
+  });
+  const request = { deletions: [{ name: 'ann', mechanism: 0 }], upsertions: [upsertion(2, revokingSaltPrefix)] };
+
+  async function startWithBroker(maxLevel: number) {
+    const { callAs, store } = await startCluster(16);
+    const endpoints = [{ listener: 'PLAINTEXT', host: 'broker', port: 9092 }];
+    const supportedFeatures = [{ name: metadataFeature, minLevel: 0, maxLevel }];
+    await store.registerBroker({ brokerId: 3, incarnation: 'first', endpoints, supportedFeatures });
+    const call = callAs('ann');
+    await call(apis.alterUserScramCredentials, { deletions: [], upsertions: [upsertion(1, 'old')] });
+    await call(apis.createDelegationToken, {
+      ownerPrincipalType: null,
+      ownerPrincipalName: null,
+      renewers: [],
+      maxLifetimeMs: -1,
+    });
+    return { call, store, before: store.state };
+  }
+
+  it('replaces all credentials and deletes the tokens in one step, before the upgrade is finalized', async () => {
+    const { call, store, before } = await startWithBroker(17);
+    const response = await call(apis.alterUserScramCredentials, request);
+    expect(response?.results).toEqual([{ user: 'ann', errorCode: 0, errorMessage: 'disconnected' }]);
+    expect(store.state.scramCredentials.get('ann')).toMatchObject([{ mechanism: 'SCRAM-SHA-512', iterations: 4096 }]);
+    expect([before.delegationTokens.size, store.state.delegationTokens.size]).toEqual([1, 0]);
+    expect(store.state.version).toBe(before.version + 1);
+  });
+
+  it.each([
+    ['broker 3 is too old', 16, request.upsertions],
+    ['more than once', 17, [upsertion(2, 'ordinary')]],
+    ['no SCRAM mechanism 0', 17, []],
+    ['no SCRAM mechanism 3', 17, [upsertion(3, revokingSaltPrefix)]],
+  ])('changes nothing when it is refused: %s', async (message, maxLevel, upsertions) => {
+    const { call, store, before } = await startWithBroker(maxLevel);
+    const response = await call(apis.alterUserScramCredentials, { ...request, upsertions });
+    expect(response?.results[0]?.errorMessage).toContain(message);
+    expect(store.state).toBe(before);
   });
 });

@@ -129,12 +129,15 @@ export class RegistryHttp {
       const challenge = { 'www-authenticate': 'Basic realm="StreamBus", charset="UTF-8"' };
       return { ...refusal, headers: { ...refusal.headers, ...challenge } };
     }
+    const abort = (): void => void env.outgoing.destroy();
+    // A slow upload or download must not outlast its user.
+    const stopWatching = client.login?.onRevoked?.(principal, abort);
+    void ended.then(stopWatching);
     const body = await this.#read(env.incoming);
     if (typeof body !== 'string') return body;
     const { method = 'GET' } = env.incoming;
     const [path = '', query = ''] = (this.#targets.get(env.incoming) ?? '/').split(/\?(.*)/s);
     const caller = { principal, remoteAddress: client.connection.remoteAddress };
-    const abort = (): void => void env.outgoing.destroy();
     const delivery = { client: formatClient(caller), ended, abort };
     return this.#registry.respond({ method, path, query, headers, body }, caller, delivery);
   }

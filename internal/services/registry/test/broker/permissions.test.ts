@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createRecordingLogger } from '@streambus/runtime/testing';
@@ -87,4 +89,16 @@ it('lets users do with subjects what ACLs say', async () => {
   expect(await cli('acls list billing')).toMatch(/subject +prefixed +orders- /);
   expect(await cli('acls remove billing')).toMatch(/registry +literal +schema-registry/);
   expect(await ask('billing', 'GET', '/subjects')).toEqual([]);
+});
+
+it('ends an upload of a user that is removed', async () => {
+  await cli('users add leaver', 'password');
+  // The password is then cached, so that the upload is authenticated at once.
+  await ask('leaver', 'GET', '/subjects');
+  const headers = { expect: '100-continue', 'content-length': 2 };
+  const upload = request(`${given(broker).registryUrl}/config`, { method: 'PUT', auth: 'leaver:password', headers });
+  await once(upload, 'continue');
+  const [[error]] = await Promise.all([once(upload, 'error'), cli('users remove leaver')]);
+  expect(error).toMatchObject({ code: 'ECONNRESET' });
+  expect(await ask('leaver', 'GET', '/subjects')).toMatchObject({ error_code: 401 });
 });

@@ -36,6 +36,7 @@ Examples:
   streambus users add alice                              asks for the password
   streambus users add alice --new-password-file alice.txt
   openssl rand -base64 24 | tee alice.txt | streambus users add alice
+  streambus users add alice --disconnect                 after a leak
   streambus users list
   streambus users remove alice`;
 
@@ -47,6 +48,7 @@ interface AddOptions extends CommonOptions {
   readonly newPasswordFile?: string;
   readonly mechanism?: ScramMechanism;
   readonly iterations: number;
+  readonly disconnect?: true;
 }
 
 interface RemoveOptions extends CommonOptions, ConfirmOption, StrictOption {
@@ -66,6 +68,7 @@ function defineAdd(command: Command, context: CliContext): void {
     .description('add a user, or change the password of one; asks for the password, or reads it from stdin')
     .argument('<USER>', 'name of the user', nameOption)
     .option('--new-password-file <FILE>', 'read the password from this file')
+    .option('--disconnect', "also close the user's connections, and delete its delegation tokens and other credentials")
     .addOption(
       new Option('--mechanism <MECHANISM>', 'store the password for this mechanism only').choices(scramMechanisms),
     )
@@ -82,13 +85,15 @@ function defineAdd(command: Command, context: CliContext): void {
     const [before] = await listUsers(transport, [user]);
     const isNew = before === undefined;
     const mechanisms = options.mechanism === undefined ? scramMechanisms : [options.mechanism];
-    const hashing = { mechanisms, iterations: options.iterations };
+    const { disconnect } = options;
     await changeUser(connection, transport, user, `cannot set the password of ${user}`, (through) =>
-      setPassword(through, nodeRandom, user, password, hashing),
+      setPassword(through, nodeRandom, user, password, { mechanisms, iterations: options.iterations, disconnect }),
     );
-    const other = before?.credentials.find(({ mechanism }) => mechanisms.every((each) => each !== mechanism));
+    const kept = disconnect ? [] : before?.credentials;
+    const other = kept?.find(({ mechanism }) => mechanisms.every((each) => each !== mechanism));
     const changed = other === undefined ? 'password' : `${options.mechanism} password`;
-    const text = isNew ? `added user ${user}\n` : `changed the ${changed} of ${user}\n`;
+    const closed = disconnect ? ', and revoked its connections and delegation tokens' : '';
+    const text = isNew ? `added user ${user}\n` : `changed the ${changed} of ${user}${closed}\n`;
     printResult(context, options, { user, added: isNew, mechanisms }, text);
     const note = isNew
       ? await noteOnNewUser(transport, user)
@@ -109,7 +114,7 @@ function defineList(command: Command, context: CliContext): void {
 
 function defineRemove(command: Command, context: CliContext): void {
   command
-    .description('remove users; their open connections are not closed')
+    .description('remove users, and close their connections')
     .argument('<USER...>', 'names of the users')
     .option('--if-exists', 'succeed if a user does not exist')
     .option('--yes', 'do not ask for confirmation on a terminal');

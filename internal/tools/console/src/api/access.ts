@@ -40,7 +40,7 @@ export const accessRoutes = {
   removeUser: defineRoute({
     method: 'DELETE',
     path: '/users/:user',
-    summary: 'Removes a user. Its connections stay open until they are closed for another reason.',
+    summary: 'Removes a user, and closes its connections.',
   }),
   rules: defineRoute({
     method: 'GET',

@@ -45,6 +45,8 @@ export interface ConsoleAccess {
   readonly checksPermissions: boolean;
   /** Returns another value when the password of a user has changed, and undefined when the user was removed. Sessions end then. */
   versionOf(principal: Principal): unknown;
+  /** Calls the listener when a principal from {@link checkLogin} is revoked. Returns a function that removes it. */
+  onRevoked(principal: Principal, listener: () => void): () => void;
   /** Returns what a local proxy reports about a request; undefined if the client connected directly. */
   forwarded(header: (name: string) => string | undefined): ForwardedRequest | undefined;
   /** Whether the browser reaches the console over TLS. */
@@ -90,13 +92,28 @@ export function addAccess(
     return context.body(null, 204);
   });
   app.use(async (context, next) => {
+    const { outgoing } = context.env;
+    // A pipelined response does not report that its connection has closed, until it is the next one.
+    if (outgoing.socket === null) await new Promise((resolve) => outgoing.once('socket', resolve));
     const principal = await identify(context, access, sessions);
+    abortWhenRevoked(context, access, principal);
     const client: AccessClient = { principal, remoteAddress: addressOf(context, access) };
     context.set('client', client);
     context.set('cluster', connect(client, context.req.raw.signal));
     return next();
   });
   app.use(limitBody(maxBodyBytes));
+}
+
+/** A download, a search or a slow upload must not outlast its user. */
+function abortWhenRevoked({ env }: ConsoleContext, access: ConsoleAccess, principal: Principal): void {
+  const { incoming, outgoing } = env;
+  if (outgoing.closed) return;
+  const stop = access.onRevoked(principal, () => {
+    // A user that removes itself gets the response.
+    if (incoming.method !== 'DELETE' || !incoming.complete) outgoing.destroy();
+  });
+  outgoing.once('close', stop);
 }
 
 /** Returns the user of a request: by its session, by a name and password, or `anonymous`. @throws ConsoleError */

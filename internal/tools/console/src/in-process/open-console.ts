@@ -17,7 +17,7 @@ import {
 } from '@streambus/settings';
 import type { DescribeListeners } from '../api/cluster.ts';
 import type { ConnectRegistry } from '../cluster/console-registry.ts';
-import type { CheckConsoleLogin, ConsoleIdentity } from '../http/access.ts';
+import type { CheckConsoleLogin, ConsoleAccess, ConsoleIdentity } from '../http/access.ts';
 import type { ConsoleApp } from '../http/environment.ts';
 import type { LocalBroker } from '../overview/local-broker.ts';
 import type { DecodeBatch } from '../records/decoded-record.ts';
@@ -33,6 +33,7 @@ export interface OpenConsoleDependencies {
   readonly connectRegistry: ConnectRegistry | undefined;
   readonly decodeBatch: DecodeBatch;
   readonly checkLogin: CheckConsoleLogin;
+  readonly onRevoked: ConsoleAccess['onRevoked'];
   /** Returns the stored credentials of a user: another object when they have changed, undefined for an unknown user. */
   credentialsOf(user: string): object | undefined;
   /** Undefined while the broker starts. */
@@ -64,7 +65,7 @@ export async function openConsole(dependencies: OpenConsoleDependencies): Promis
     access: {
       checkLogin,
       versionOf: ({ name }) => dependencies.credentialsOf(name),
-
+      onRevoked: dependencies.onRevoked,
       login: login === 'remote' || login === 'none' ? login : 'required',
       checksPermissions: hasAuthorizer(config),
       isSecure: config.adminTls,

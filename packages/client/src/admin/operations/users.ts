@@ -1,4 +1,4 @@
-import { apis, errorCodes } from '@streambus/kafka';
+import { type AlterUserScramCredentialsRequest, apis, errorCodes } from '@streambus/kafka';
 import type { Random } from '@streambus/runtime';
 import type { ScramMechanism } from '@streambus/security';
 import { ClientError } from '../../support/errors/client-error.ts';
@@ -12,12 +12,17 @@ export interface UserSummary {
   readonly credentials: readonly { readonly mechanism: string; readonly iterations: number }[];
 }
 
-/** How a password is hashed. */
+/** How a password is set. */
 export interface PasswordOptions {
   /** Default: both. */
   readonly mechanisms?: readonly ('SCRAM-SHA-256' | 'SCRAM-SHA-512')[] | undefined;
   /** From 4096 to 16,384. Default 8192. */
   readonly iterations?: number | undefined;
+  /**
+   * For a leaked password: also closes the user's connections on all brokers, and deletes its delegation tokens and all
+   * its earlier credentials. Fails without a change if a broker is too old for that. Default false.
+   */
+  readonly disconnect?: boolean | undefined;
 }
 
 /** The protocol's codes (KIP-554). */
@@ -54,7 +59,7 @@ export async function setPassword(
   random: Pick<Random, 'bytes'>,
   user: string,
   password: string,
-  { mechanisms = scramMechanisms, iterations = 8192 }: PasswordOptions = {},
+  { mechanisms = scramMechanisms, iterations = 8192, disconnect = false }: PasswordOptions = {},
 ): Promise<void> {
   const { min, max } = iterationBounds;
   if (!Number.isInteger(iterations) || iterations < min || iterations > max)
@@ -63,17 +68,47 @@ export async function setPassword(
     throw new ClientError('CLIENT_INVALID', `mechanisms is ${JSON.stringify(mechanisms)}; it must be an array`);
   if (mechanisms.length === 0)
     throw new ClientError('CLIENT_INVALID', 'mechanisms is empty; it must name at least one');
-  const coded = mechanisms.map((mechanism) => ({ mechanism, code: mechanismCode(mechanism) }));
+  if (typeof disconnect !== 'boolean') throw new ClientError('CLIENT_INVALID', 'disconnect must be true or false');
+  const coded = Array.from(new Set(mechanisms), (mechanism) => ({ mechanism, code: mechanismCode(mechanism) }));
   // Loading the SASL code would slow down the start of every program.
-  const { saltPassword } = await import('@streambus/security');
-  // A request may name each user only once.
+  const { revokingSaltPrefix, saltPassword } = await import('@streambus/security');
+  const upsertions: Upsertion[] = [];
   for (const { mechanism, code } of coded) {
     const salt = random.bytes(saltBytes);
+    if (disconnect) salt.set(Buffer.from(revokingSaltPrefix));
     const saltedPassword = await saltPassword(password, { mechanism, salt, iterations });
-    const request = { deletions: [], upsertions: [{ name: user, mechanism: code, iterations, salt, saltedPassword }] };
+    upsertions.push({ name: user, mechanism: code, iterations, salt, saltedPassword });
+  }
+  if (disconnect) return replaceCredentials(transport, user, upsertions);
+  // A request may name each user only once.
+  for (const upsertion of upsertions) {
+    const request = { deletions: [], upsertions: [upsertion] };
     const { results } = await transport.call('controller', apis.alterUserScramCredentials, request);
     requireSuccess(results[0], `cannot set the password of ${user}`);
   }
+}
+
+type Upsertion = AlterUserScramCredentialsRequest['upsertions'][number];
+
+/** StreamBus reads mechanism 0 as all credentials and sessions of the user. To other brokers, the request is invalid. */
+async function replaceCredentials(
+  transport: AdminTransport,
+  user: string,
+  upsertions: readonly Upsertion[],
+): Promise<void> {
+  const what = `cannot set the password of ${user}`;
+  const request = { deletions: [{ name: user, mechanism: 0 }], upsertions };
+  const [result] = (await transport.call('controller', apis.alterUserScramCredentials, request)).results;
+  const unsupported = (outcome: string): ClientError =>
+    protocolError(
+      what,
+      errorCodes.INVALID_REQUEST,
+      `the broker is too old to disconnect a user, or is not StreamBus, ${outcome}; change the password without disconnecting, and restart every broker`,
+    );
+  if (result?.errorCode === errorCodes.DUPLICATE_RESOURCE) throw unsupported('so nothing was changed');
+  if (result?.errorCode === errorCodes.UNSUPPORTED_SASL_MECHANISM) throw unsupported('and has refused the request');
+  requireSuccess(result, what);
+  if (result.errorMessage !== 'disconnected') throw unsupported('but may have changed the password');
 }
 
 /**

@@ -91,7 +91,7 @@ function UserDialog({
     };
     return (
       <ConfirmDialog action="Remove user" name={asked.user} onConfirm={remove} onClose={onClose}>
-        The user can no longer authenticate. Open connections stay open, and the ACLs of the user are kept.
+        The user can no longer authenticate. Its connections are closed, and its ACLs are kept.
       </ConfirmDialog>
     );
   }
