@@ -97,3 +97,26 @@ it.each([
   expect(await runCommand(['acls', 'remove', 'ann', '--bootstrap', addresses])).toMatchObject({ code, stderr });
   expect(await list()).toHaveLength(2);
 });
+
+it.each(['acls export', 'acls list --json'])('is undone by an import of "%s"', async (command) => {
+  await run('acls add Zoë --allow read --subject pay- --prefixed');
+  await run('acls add Group:ops --allow read --topic pay* --as-is');
+  const before = await list();
+  const { stdout: saved } = await run(command);
+  await removeAll();
+  const empty = await list();
+  expect(await run('acls import - --dry-run', saved)).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('would add: 6;'),
+  });
+  expect(await run('acls import -', `${saved}{}`)).toMatchObject({ code: 2 });
+  expect(await run('acls import - --strict', saved)).toMatchObject({ code: 2 });
+  expect(await list()).toEqual(empty);
+  expect(await run('acls import -', saved)).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining('SB_ACL_FILE_WITHOUT_EFFECT'),
+  });
+  expect(await list()).toEqual(before);
+  await run('acls add eve --allow read --topic pay');
+  expect(JSON.parse((await run('acls import - --json', saved)).stdout)).toMatchObject({ added: [], others: 1 });
+});

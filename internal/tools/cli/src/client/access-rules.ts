@@ -32,3 +32,9 @@ export function hasOrdinaryStar({ resourceName, pattern }: AccessRule): boolean 
 export function hasEffect(operation: Operation, { resourceType }: Pick<AccessRule, 'resourceType'>): boolean {
   return operation === 'all' || resourceOperations[resourceType].includes(operation);
 }
+
+/** Ignores case and underscores: Kafka's tools write DescribeConfigs, its logs DESCRIBE_CONFIGS. */
+export function findName<Name extends string>(given: string, names: readonly Name[]): Name | undefined {
+  const bare = given.trim().toLowerCase().replaceAll('_', '');
+  return names.find((name) => name.toLowerCase() === bare);
+}

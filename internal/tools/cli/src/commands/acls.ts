@@ -18,7 +18,14 @@ import { didYouMean } from '@streambus/settings';
 import { type Command, InvalidArgumentError } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
-import { hasEffect, hasOrdinaryStar, inOrder, operationNames, resourceOperations } from '../client/access-rules.ts';
+import {
+  findName,
+  hasEffect,
+  hasOrdinaryStar,
+  inOrder,
+  operationNames,
+  resourceOperations,
+} from '../client/access-rules.ts';
 import { noteOnRules } from '../client/authentication-methods.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../client/connection.ts';
 import { failAs } from '../client/refusals.ts';
@@ -27,8 +34,9 @@ import { textsOption } from '../options/options.ts';
 import { warnOrRefuse } from '../options/strict.ts';
 import { type ConfirmOption, confirm } from '../output/confirm.ts';
 import { printResult, type ResultOptions } from '../output/result.ts';
-import { formatTable } from '../output/table.ts';
 import { advise, warn } from '../output/warning.ts';
+import { formatRules } from './acls/format-rules.ts';
+import { defineExport, defineImport } from './acls/transfer.ts';
 import { formatUndo } from './acls/undo.ts';
 
 const examples = `
@@ -75,6 +83,8 @@ export function define(command: Command, context: CliContext): void {
   defineAdd(command.command('add'), context);
   defineList(command.command('list'), context);
   defineRemove(command.command('remove'), context);
+  defineExport(command.command('export'), context);
+  defineImport(command.command('import'), context);
 }
 
 function defineAdd(command: Command, context: CliContext): void {
@@ -235,9 +245,7 @@ function addRuleOptions(command: Command): void {
 
 function operationsOption(text: string, earlier: readonly Operation[] = []): readonly Operation[] {
   const found = text.split(',').map((given) => {
-    // Kafka's tools write DescribeConfigs, its logs DESCRIBE_CONFIGS.
-    const bare = given.trim().toLowerCase().replaceAll('_', '');
-    const operation = operationNames.find((name) => name.toLowerCase() === bare);
+    const operation = findName(given, operationNames);
     if (operation !== undefined) return operation;
     const hint = didYouMean(given, operationNames);
     throw new InvalidArgumentError(`Allowed: ${operationNames.join(', ')}${hint}`);
@@ -335,11 +343,4 @@ function readFilters(user: string | undefined, options: RuleOptions): readonly A
 
 function orNone<Value extends object>(values: readonly Value[]): readonly (Value | Record<never, never>)[] {
   return values.length === 0 ? [{}] : values;
-}
-
-function formatRules(rules: readonly AccessRule[]): string {
-  const rows = rules.map(({ principal, permission, operation, resourceType, resourceName, pattern, host }) => {
-    return [principal, permission, operation, resourceType, pattern, resourceName, host];
-  });
-  return formatTable(['USER', 'RULE', 'OPERATION', 'TYPE', 'PATTERN', 'RESOURCE', 'HOST'], rows);
 }

@@ -120,6 +120,14 @@ export const adminTrips: Trips = {
     expect(stderr).toContain(`${name}-1`);
   },
 
+  async 'acls export → acls import'(trip) {
+    await fillAcls(trip);
+    const acls = await trip.source.list<Fields>('acls', 'export');
+    const own = acls.filter(({ principal = '' }) => principal.includes(trip.name));
+    await trip.target.run(['acls', 'import', '-'], JSON.stringify(own));
+    await expectCopied(trip, (at) => readAcls(at, trip.name));
+  },
+
   async 'acls list → acls add'(trip) {
     await fillAcls(trip);
     for (const acl of await trip.source.list<Fields>('acls', 'list')) {

@@ -32,7 +32,7 @@ export const withoutPartner: Readonly<Record<string, readonly string[]>> = {
     'backup move|reset',
     'certs create|add|renew',
     'users add|remove',
-    'acls add|remove',
+    'acls add|remove|import',
     'quotas add|remove',
     'schemas register|register-dir|delete',
   ),

@@ -45,7 +45,7 @@ function isSingleton({ resourceType }: AccessRule): boolean {
 }
 
 /** Other tools can create ACLs that `acls add` would refuse, warn of, or give another principal. */
-function isOrdinary(rule: AccessRule): boolean {
+export function isOrdinary(rule: AccessRule): boolean {
   const principals = rule.resourceType === 'user' ? [rule.principal, rule.resourceName] : [rule.principal];
   return (
     principals.every((principal) => /^User:./s.test(principal)) &&
