@@ -4,7 +4,7 @@ import { connect } from '@streambus/client';
 import { apis } from '@streambus/kafka';
 import { connectClient, fresh } from '@streambus-testing/broker';
 import { expect, it, vi } from 'vitest';
-import { makeDirectory, runCli } from './cli-process.ts';
+import { makeDirectory, runBinary, runCli } from './cli-process.ts';
 import { ask, hostOf, numbersIn, produceNumbers, replicasOf, startMachine, untilHealthy } from './machine-processes.ts';
 import { waitOptions } from './wait-options.ts';
 
@@ -190,7 +190,7 @@ it('a machine with several processes keeps the partitions of all of them', async
 
   const ownerOf = (name: string): number => statSync(join(data(1), name)).uid;
   if (process.getuid?.() === 0) chownSync(join(data(1), 'high-watermarks'), 54321, 54321);
-  const { stdout } = await recover(data(1), '--accept-loss', '--json');
+  const { stdout } = await runBinary(['cluster', 'recover', '--data-dir', data(1), '--accept-loss', '--json']);
   expect(ownerOf('broker.json')).toBe(ownerOf('high-watermarks'));
   expect(JSON.parse(stdout)).toMatchObject({ recovered: true, survivors: [1, 1001], lostBrokers: [2, 3] });
   const { bootstrap } = await start(1);

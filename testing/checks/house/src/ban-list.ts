@@ -91,7 +91,11 @@ export const allowances: readonly Allowance[] = [
     why: 'the Disk port has no owners, modes or links',
   },
   { path: 'internal/kernel/logging/src/testing/', what: 'node:fs', why: 'the Disk port has no named pipes' },
-  { path: 'apps/broker/src/cli/hand-over-files.ts', what: 'node:fs', why: 'the Disk port has no owners' },
+  ...['node:fs', 'node:fs/promises'].map((what) => ({
+    path: 'apps/broker/src/cli/hand-over-files.ts',
+    what,
+    why: 'the Disk port has no owners',
+  })),
   ...['node:fs', 'node:net'].map((what) => ({
     path: 'internal/tools/cli/src/records/pipe.ts',
     what,
