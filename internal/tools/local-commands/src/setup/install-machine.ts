@@ -83,7 +83,9 @@ function describeResult(
   { service, start }: InstallOptions,
 ): string {
   if (!service) {
-    const words = ['env', ...variablesOf(broker), ...command, 'start', '--config', configDirectory];
+    // The cache would be in the user's home, among the broker's data.
+    const variables = ['NODE_DISABLE_COMPILE_CACHE=1', ...variablesOf(broker)];
+    const words = ['env', ...variables, ...command, 'start', '--config', configDirectory];
     return `Broker ${broker.id} is installed, without a service. Run this as ${serviceName}, in ${stateDirectory}:\n  ${words.map(shellWord).join(' ')}`;
   }
   if (!start && !wasActive)
