@@ -2,7 +2,7 @@ import { globSync } from 'node:fs';
 import { cp, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorCodes, errorTable } from '@streambus/kafka';
-import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, runProgram, startBrokerProcess } from '@streambus-testing/harness';
 import { mayMount, mountSmallDisk, takeAllSpace, testedFileSystem } from '@streambus-testing/harness/small-disk';
 import { expect, it, vi } from 'vitest';
 import {
@@ -86,6 +86,8 @@ it.skipIf(!mayMount)(
     expect(await (await fetch(`${broker.adminUrl}/health/ready`)).text()).toContain('full');
 
     await rm(ballast);
+    // btrfs and XFS free the blocks of a removed file in the background.
+    await runProgram('sync', ['-f', disk]);
     // The batch that was refused, with the same sequence: nothing of it had been kept.
     expect(await write()).toBe(acknowledged);
     acknowledged += batchValues.length;
