@@ -125,8 +125,7 @@ export class AuthenticationSteps {
     refusal: AuthenticationResponse,
   ): AuthenticationStep {
     if (step === undefined) return this.#refused(refusal, 'there was no handshake');
-    if (step.outcome === 'refused')
-      return this.#refused(this.#service.isStale?.() ? silence : refusal, step.reason, step.user);
+    if (step.outcome === 'refused') return this.#refused(this.#isStale() ? silence : refusal, step.reason, step.user);
     if (step.outcome === 'continue') return { kind: 'continue', response: responseOf(step.reply, 0) };
     const { principal, expiresMs } = step;
     const { principal: earlier = principal, mechanism = this.#mechanism } = this.#earlier ?? {};
@@ -147,10 +146,14 @@ export class AuthenticationSteps {
     const { maxSessionMs = 0 } = this.#service;
     const limits = [
       ...(maxSessionMs > 0 ? [maxSessionMs] : []),
-      ...(this.#service.isStale?.() ? [staleSessionMs] : []),
+      ...(this.#isStale() ? [staleSessionMs] : []),
       ...(expiresMs === undefined ? [] : [expiresMs - this.#clock.wallTimeMs()]),
     ];
     return limits.length === 0 ? undefined : Math.max(1, Math.floor(Math.min(...limits)));
+  }
+
+  #isStale(): boolean {
+    return this.#service.isStale !== undefined && checkResult('login.isStale', this.#service.isStale(), is.boolean);
   }
 
   #refused(response: AuthenticationResponse, reason: string, user?: string): AuthenticationStep {

@@ -13,7 +13,13 @@ const router = (t: Trial) => new RequestRouter([listGroups], metrics.request, t.
 const listener = () => ({
   secure: async (connection: Connection) => ({ connection, principal: anonymous }),
   serveHttp: () => () => {},
-  login: { mechanisms: ['PLAIN'], failureDelayMs: 0, start: () => createPlainExchange(async () => anonymous) },
+  login: {
+    mechanisms: ['PLAIN'],
+    failureDelayMs: 0,
+    isStale: () => false,
+    onRevoked: () => () => {},
+    start: () => createPlainExchange(async () => anonymous),
+  },
 });
 
 /** One client authenticates, and another speaks HTTP. */
@@ -72,6 +78,6 @@ await misuse('@streambus/server', {
     [reasons.pure]: 'errorResponse',
     [reasons.brokerPart]: 'RequestRouter().route RequestRouter().dispatch createServerMetrics()',
     'callbacks of the application, which the default options leave unset':
-      'defaultServerOptions.secure defaultServerOptions.serveHttp defaultServerOptions.login.start',
+      'defaultServerOptions.secure defaultServerOptions.serveHttp defaultServerOptions.login.start defaultServerOptions.login.onRevoked',
   },
 });
