@@ -22,7 +22,7 @@ export const withoutPartner: Readonly<Record<string, readonly string[]>> = {
     'topics create|alter|delete',
     'groups alter|reset|delete|delete-offsets',
     'records delete',
-    'queues create|add|retry|promote|cancel|discard|empty|pause|resume|rate-limit|schedule',
+    'queues create|delete|add|retry|promote|cancel|discard|empty|pause|resume|rate-limit|schedule',
     'delayed deliver|delete',
     'schedules create|pause|resume|run|delete',
     'transactions abort',
