@@ -20,6 +20,7 @@ export const common: Readonly<Record<string, Treatment>> = {
   'ssh ': { skip: 'needs another machine' },
   'docker ': { skip: 'needs Docker' },
   kubectl: { skip: 'needs Kubernetes' },
+  'helm upgrade': { skip: 'deployment/test/helm.long.test.ts runs it' },
 };
 
 /** Names of other clusters in the manual. They resolve to 127.0.0.2. */
