@@ -6,7 +6,7 @@ import { atLevel, codeOf, configure, createTopic, refusalOf, run, setting } from
 const create = createTopic('t', 1, [[1]]);
 const protect = configure('t', protectionKey, ' TRUE');
 const deletion = { kind: 'deleteTopic', name: 't' } as const;
-const state = run(atLevel(17), create, protect);
+const state = run(atLevel(18), create, protect);
 
 it('refuses to delete a protected topic, whatever the proposing broker knew', () => {
   expect(refusalOf(state, deletion).message).toContain(`topics alter t --config ${protectionKey}=false`);
@@ -25,10 +25,10 @@ it.each([
 });
 
 it('promises no protection at a level that earlier versions support, and applies commands as they do', () => {
-  const earlier = run(atLevel(16), create);
+  const earlier = run(atLevel(17), create);
   const refusal = { code: 'INVALID_CONFIG', message: expect.stringContaining('cluster upgrade finalize') };
   expect(refusedSettings(earlier, protect)).toEqual(refusal);
-  expect(refusedSettings(atLevel(16), { ...create, configs: { [protectionKey]: 'true' } })).toEqual(refusal);
+  expect(refusedSettings(atLevel(17), { ...create, configs: { [protectionKey]: 'true' } })).toEqual(refusal);
   expect(refusedSettings(earlier, configure('t', protectionKey, 'false'))).toBeUndefined();
   expect(codeOf(run(earlier, protect), deletion)).toBe('applied');
 });

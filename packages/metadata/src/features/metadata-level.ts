@@ -28,12 +28,13 @@ import type { Broker, MetadataState, SupportedFeature } from '../state/state.ts'
  * - 14: job queues. The state of share groups contains backoffs and the records that were held in a crash.
  * - 15: changes of settings can be conditional, and mirrors can read their credentials from files.
  * - 16: the logs of queues contain completed jobs, progress and holds, and schedules have headers.
- * - 17: brokers can be demoted ({@link Broker.demotion}), and topics can be protected from deletion.
+ * - 17: brokers can be demoted ({@link Broker.demotion}).
+ * - 18: topics can be protected from deletion.
  */
 export const metadataFeature = 'streambus.metadata';
 
 /** The highest metadata level that this version supports. */
-export const latestMetadataLevel = 17;
+export const latestMetadataLevel = 18;
 
 /** The first metadata level with transactions. */
 export const transactionsFromLevel = 5;

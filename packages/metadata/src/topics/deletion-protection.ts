@@ -5,7 +5,7 @@ import type { ConfigValues } from '../state/state.ts';
 export const protectionKey = 'streambus.deletion.protection';
 
 /** Below this level, a broker that ignores the setting may run, or return in a rollback. */
-export const protectionFromLevel = 17;
+export const protectionFromLevel = 18;
 
 /** Whether a topic with these settings is protected from deletion. */
 export function isProtected(configs: ConfigValues): boolean {

@@ -143,7 +143,7 @@ export function alterUserScramCredentialsHandler(
 }
 
 /** Brokers that support this metadata level close revoked sessions, even before the level is in force. */
-const revocationFromLevel = 17;
+const revocationFromLevel = 18;
 
 /**
  * The user of a request that changes a password and disconnects: it deletes mechanism 0, and sets credentials with

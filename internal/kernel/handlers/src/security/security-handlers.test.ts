@@ -203,7 +203,7 @@ describe('a password that disconnects', () => {
   }
 
   it('replaces all credentials and deletes the tokens in one step, before the upgrade is finalized', async () => {
-    const { call, store, before } = await startWithBroker(17);
+    const { call, store, before } = await startWithBroker(18);
     const response = await call(apis.alterUserScramCredentials, request);
     expect(response?.results).toEqual([{ user: 'ann', errorCode: 0, errorMessage: 'disconnected' }]);
     expect(store.state.scramCredentials.get('ann')).toMatchObject([{ mechanism: 'SCRAM-SHA-512', iterations: 4096 }]);
@@ -212,10 +212,10 @@ describe('a password that disconnects', () => {
   });
 
   it.each([
-    ['broker 3 is too old', 16, request.upsertions],
-    ['more than once', 17, [upsertion(2, 'ordinary')]],
-    ['no SCRAM mechanism 0', 17, []],
-    ['no SCRAM mechanism 3', 17, [upsertion(3, revokingSaltPrefix)]],
+    ['broker 3 is too old', 17, request.upsertions],
+    ['more than once', 18, [upsertion(2, 'ordinary')]],
+    ['no SCRAM mechanism 0', 18, []],
+    ['no SCRAM mechanism 3', 18, [upsertion(3, revokingSaltPrefix)]],
   ])('changes nothing when it is refused: %s', async (message, maxLevel, upsertions) => {
     const { call, store, before } = await startWithBroker(maxLevel);
     const response = await call(apis.alterUserScramCredentials, { ...request, upsertions });
