@@ -5,7 +5,7 @@ import { memoryLimitBytes, nodeClock } from '@streambus/runtime/node';
 import { assignmentsLayer, environmentLayer, resolveConfig } from '@streambus/settings';
 import { LocalAgent } from '@streambus/test-kit/agent';
 import { connectProcess, type ProcessChannel } from '@streambus/test-kit/process-calls';
-import { commandScript } from '../loading/package-paths.ts';
+import { commandScript, deployDirectory } from '../loading/package-paths.ts';
 import { processContext, runProcess } from './process-context.ts';
 
 /**
@@ -40,6 +40,7 @@ async function run(): Promise<number> {
   await serve(config, {
     ...processContext,
     script: commandScript,
+    deployDirectory,
     runBroker: async (given, options) =>
       (await import('../broker/start.ts')).runBroker(given, { ...options, clock, observer }),
   });
