@@ -215,6 +215,21 @@ it('prefers confirmed metadata, and uses unconfirmed metadata if there is no oth
   expect(await clock.until(link.call('any', apis.metadata, { topics: [] }))).toMatchObject({ isUnconfirmed: true });
 });
 
+it('does not return to a fenced broker, although it never refreshes its view', async () => {
+  const { clock, link, state, victim } = await start();
+  const ask = () => clock.until(link.call('any', apis.metadata, { topics: [] }));
+  await ask();
+  Object.assign(state, { victim: 'fenced', unconfirmed: [1] });
+  await ask();
+  let requests = 0;
+  victim.override(apis.metadata, () => void requests++);
+  for (let second = 0; second < 30; second++) {
+    await clock.advance(1000);
+    await ask();
+  }
+  expect(requests).toBe(0);
+});
+
 it('keeps asking other brokers for metadata that fail at first', async () => {
   const { clock, link, fakes, victim } = await start();
   await clock.until(link.refresh());
