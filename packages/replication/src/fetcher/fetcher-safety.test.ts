@@ -409,6 +409,26 @@ describe('the follower of a stream', () => {
     expect(await reported()).toMatchObject([{ started: [{ handle: 3, leaderEpoch: 6, fetchOffset: 17 }] }]);
   });
 
+  it('continues after a change of the ISR and repeats its position, unless it is throttled now', async () => {
+    const { fetcher, first, asked, reported } = await streaming();
+    fetcher.add(first, { topicId });
+    expect([await reported(), await asked(10)]).toEqual([[report({ progress: [safe(10)] })], '']);
+    fetcher.add(first, { topicId, isThrottled: true });
+    expect([await reported(), await asked()]).toEqual([[report({ stopped: [1] })], '7/2 0@10']);
+  });
+
+  it('begins although partitions are added faster than the leader responds', async () => {
+    const { fetcher, clock, running, respond, reported } = await setUp({ streams: true });
+    for (const partition of [2, 3, 4]) {
+      fetcher.add(new Follower(partition), { topicId });
+      await clock.advance(10);
+    }
+    expect([fetcher.counters.interruptedRequests, running().request.maxWaitMs]).toEqual([1, 0]);
+    expect(await respond([{}, {}, {}])).toBe('0/0 0@10 1@10 2@10, 7/1 3@10 4@10 -0 -1 -2');
+    expect(running().request.maxWaitMs).toBe(500);
+    expect(await reported()).toMatchObject([{ started: [{ partition: 0 }, { partition: 1 }, { partition: 2 }] }]);
+  });
+
   it('reports a new broker epoch and a new log start once, without records', async () => {
     const { first, link, reported } = await streaming();
     expect(await reported(500)).toEqual([]);

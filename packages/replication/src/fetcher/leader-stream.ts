@@ -105,6 +105,20 @@ export class LeaderStream {
     this.#timer ??= this.#parts.clock.setTimer(this.#parts.checkEveryMs, () => this.#check());
   }
 
+  /**
+   * Continues the stream of a partition whose leader epoch is unchanged. Its position is reported again, because a
+   * change of the ISR may have made the leader forget it.
+   *
+   * @returns false if the partition has to be fetched
+   */
+  keep(slot: FollowedSlot): boolean {
+    const entry = this.#bySlot.get(slot);
+    if (entry === undefined || slot.partition.safePosition?.(entry.leaderEpoch) === undefined) return false;
+    this.#advanced.add(entry);
+    this.#wantReport();
+    return true;
+  }
+
   /** The partition has a new leader epoch, is throttled, or no longer follows this leader. */
   stop(slot: FollowedSlot): void {
     const entry = this.#bySlot.get(slot);

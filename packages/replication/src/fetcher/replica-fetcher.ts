@@ -199,9 +199,10 @@ class Fetcher implements ReplicaFetcher {
         readonly controller: AbortController;
         readonly sinceMs: number;
         readonly expectsResponseSoon: boolean;
-        readonly isCut: boolean;
+        readonly isImmediate: boolean;
       }
     | undefined;
+  #wasInterrupted = false;
   #timer: Timer | undefined;
   #timerDueMs = Number.POSITIVE_INFINITY;
   #completeDueMs = Number.NEGATIVE_INFINITY;
@@ -246,6 +247,7 @@ class Fetcher implements ReplicaFetcher {
   add(partition: FollowedPartition, { topicId, isThrottled = false }: FollowOptions): void {
     if (this.#stopped) return;
     const slot = this.#schedule.add(partition, topicId, isThrottled);
+    if (!isThrottled && this.#stream?.keep(slot) === true) return;
     // The logs have to be compared again in a new leader epoch.
     this.#stream?.stop(slot);
     if (this.#running === undefined) this.#running = this.#run();
@@ -305,13 +307,15 @@ class Fetcher implements ReplicaFetcher {
     const controller = new AbortController();
     // The leader has records for partitions that catch up.
     const expectsResponseSoon = plan.fetches.some(({ slot }) => slot.isCatchingUp);
-    this.#poll = { controller, sinceMs: this.#clock.monotonicMs(), expectsResponseSoon, isCut: plan.isCut };
+    // A starting broker adds partitions faster than the leader responds. Each needs one response to begin its stream.
+    const isImmediate = plan.isCut || (this.#wasInterrupted && this.#link.stream?.isAvailable === true);
+    this.#poll = { controller, sinceMs: this.#clock.monotonicMs(), expectsResponseSoon, isImmediate };
     this.#counters.requests++;
     const request = this.#session.next(plan);
     let response: FetchResponse | undefined;
     let problem = 'the request was interrupted';
     try {
-      const result = this.#link.fetch(fetchRequest(request, plan, this.#options), controller.signal);
+      const result = this.#link.fetch(fetchRequest(request, plan, isImmediate, this.#options), controller.signal);
       response = await Promise.race([result, whenAborted(controller.signal)]);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
@@ -319,6 +323,7 @@ class Fetcher implements ReplicaFetcher {
     } finally {
       this.#poll = undefined;
     }
+    this.#wasInterrupted = controller.signal.aborted;
     if (response === undefined || controller.signal.aborted) {
       this.#schedule.omitAgain(this.#session.lost());
       return controller.signal.aborted ? undefined : this.#linkFailed(problem);
@@ -475,8 +480,8 @@ class Fetcher implements ReplicaFetcher {
 
   #onTimer(): void {
     this.#timer = undefined;
-    // The leader responds to a partial request at once, and the next follows. Interrupting each would complete none.
-    if (this.#poll?.isCut === true) return;
+    // The leader responds to this request at once, and the next follows. Interrupting each would complete none.
+    if (this.#poll?.isImmediate === true) return;
     // A request that was just sent is not interrupted yet, so that further changes are collected.
     if (this.#poll !== undefined && this.#clock.monotonicMs() - this.#poll.sinceMs < undisturbedMs) {
       this.#setTimer(this.#timerDueMs);
@@ -522,11 +527,12 @@ function leaderResponse(response: PartitionResponse): LeaderAnswer {
 function fetchRequest(
   request: SessionRequest,
   plan: FetchPlan,
+  isImmediate: boolean,
   options: Required<ReplicaFetcherOptions>,
 ): FetchRequestInput {
   const { brokerId, brokerEpoch, waitMs, maxResponseBytes, maxPartitionBytes } = options;
   const { sessionId, sessionEpoch, fetches, forgotten } = request;
-  const isWaiting = plan.fetches.length + plan.settledCount > 0 && !plan.isCut;
+  const isWaiting = plan.fetches.length + plan.settledCount > 0 && !isImmediate;
   return {
     replicaId: brokerId,
     replicaState: { replicaId: brokerId, replicaEpoch: typeof brokerEpoch === 'number' ? brokerEpoch : brokerEpoch() },
