@@ -88,6 +88,10 @@ export class Broker {
   }
 
   /** NaN after the process has ended. */
+  get pid(): number {
+    return this.#process.pid;
+  }
+
   get cpuTimeMs(): number {
     return cpuTimeMs(this.#process.pid);
   }

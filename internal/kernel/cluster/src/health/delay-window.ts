@@ -31,7 +31,7 @@ export interface Delays {
  * ```
  */
 export class DelayWindow {
-  readonly #slots: number[] = Array.from({ length: slotCount }, () => 0);
+  readonly #slots = new Float64Array(slotCount);
   #newestSlot = Number.NEGATIVE_INFINITY;
   #shortestMs: number | undefined;
   readonly #countsFromMs: number;
@@ -71,10 +71,10 @@ export class DelayWindow {
 
   read(nowMs: number): Delays {
     this.#advance(nowMs);
-    const sorted = this.#slots.toSorted((one, other) => other - one);
-    const reachedIn = (count: number): number => sorted[count - 1] ?? 0;
+    const sorted = this.#slots.toSorted();
+    const reachedIn = (count: number): number => sorted[slotCount - count] ?? 0;
     return {
-      sustainedMs: Math.min(reachedIn(6), Math.max(...this.#slots.slice(0, 3))),
+      sustainedMs: Math.min(reachedIn(6), Math.max(...this.#slots.subarray(0, 3))),
       frequentMs: reachedIn(4),
       worstMs: reachedIn(1),
       usualMs: this.#shortestMs ?? 0,
