@@ -122,6 +122,7 @@ export async function startKernel(
     elections,
     contacts,
     isolation,
+    session,
     lostBrokers,
     topicConfigs,
     brokerConfigs,

@@ -31,6 +31,7 @@ type Services = Pick<
   | 'store'
   | 'elections'
   | 'partitions'
+  | 'session'
   | 'meters'
   | 'transactionVerifier'
   | 'logger'
@@ -89,7 +90,10 @@ export function produceHandler(services: Services): Handler<typeof apis.produce>
       if (refusal !== undefined) return request.acks === 0 ? endIfFailed(context, refusal) : refusal;
       const batches = inspectBatches(services, request, context);
       const confirmed = write === undefined ? batches : confirmTransaction(services, request, write, context, batches);
-      const inspections = services.disks?.mayRefuse === true ? afterMeasuring(services, confirmed) : confirmed;
+      const measured = services.disks?.mayRefuse === true ? afterMeasuring(services, confirmed) : confirmed;
+      // With `acks` 0, the client would not send the records to the new leader.
+      const handover = request.acks === 0 ? undefined : services.session?.handover;
+      const inspections = handover === undefined ? measured : after(handover, measured);
       const appendAll = (inspected: readonly Inspection[]): Outcomes | Promise<Outcomes> =>
         appendInOrder(inspected, (one) => append(services, request, context, one, ignoredDelays), {
           clock: services.clock,
@@ -109,8 +113,12 @@ export function produceHandler(services: Services): Handler<typeof apis.produce>
 }
 
 /** Space may have been freed since the last measurement. */
-async function afterMeasuring<T>({ disks }: Services, inspections: T | Promise<T>): Promise<T> {
-  const [inspected] = await Promise.all([inspections, disks?.monitor.isFull === true && disks.monitor.measure()]);
+function afterMeasuring<T>({ disks }: Services, inspections: T | Promise<T>): Promise<T> {
+  return after(disks?.monitor.isFull === true ? disks.monitor.measure() : undefined, inspections);
+}
+
+async function after<T>(event: Promise<unknown> | undefined, inspections: T | Promise<T>): Promise<T> {
+  const [inspected] = await Promise.all([inspections, event]);
   return inspected;
 }
 

@@ -248,3 +248,21 @@ describe('readers of committed records', () => {
     expect(await describe()).toMatchObject({ topics: [{ partitions: [{ activeProducers: [after] }] }] });
   });
 });
+
+it('appends nothing during a handover that the client can send to the new leader', async () => {
+  const { services, first, second } = await createBroker();
+  const handover = defer<void>();
+  const stopping = { ...services, session: { handover: handover.promise } };
+  const plain = { isTransactional: false };
+  const held = clientOf(stopping).write(
+    [
+      [0, 0, plain],
+      [1, 1, plain],
+    ],
+    { transactionalId: null },
+  );
+  await clientOf(stopping).write([[1, 0, plain]], { transactionalId: null, acks: 0 });
+  first.resign();
+  handover.resolve();
+  expect([await held, first.logEndOffset, second.logEndOffset]).toEqual([['NOT_LEADER_OR_FOLLOWER', 'NONE'], 0, 2]);
+});

@@ -1,5 +1,5 @@
 import type { PeerRpc } from '@streambus/broker-api';
-import type { Isolation, PendingElections } from '@streambus/cluster';
+import type { BrokerSession, Isolation, PendingElections } from '@streambus/cluster';
 import type { Coordinators } from '@streambus/coordination';
 import type { MetadataStore } from '@streambus/metadata';
 import type { ClusterDisks, PartitionManager, ReplicaPositions, TopicConfigs } from '@streambus/partitions';
@@ -31,6 +31,7 @@ export interface BrokerServices extends Coordinators {
   readonly isolation?:
     | (Pick<Isolation, 'state' | 'isUnconfirmed'> & Partial<Pick<Isolation, 'isBehind' | 'guard'>>)
     | undefined;
+  readonly session?: Pick<BrokerSession, 'handover'>;
   readonly lostBrokers: LostBrokers;
   readonly topicConfigs: TopicConfigs;
   readonly brokerConfigs: BrokerConfigs;
