@@ -1,4 +1,5 @@
 import { ClientError } from '@streambus/client/parts';
+import { escapeCodeUnit } from '@streambus/runtime';
 import type { Database, Queryable } from './database.ts';
 import type { OutboxSettings } from './options.ts';
 import type { NewRow, Row } from './rows.ts';
@@ -176,10 +177,7 @@ export class OutboxTable {
         when 'UTF8' then convert_from(decode($3::text, 'base64'), 'UTF8') else $4::text end
       where not failed and position = $1::text::bigint and id = $2::text::uuid`;
     const message = error.replaceAll('\0', '\ufffd');
-    const ascii = message.replaceAll(
-      /[\x80-\uffff]/g,
-      (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
-    );
+    const ascii = message.replaceAll(/[\x80-\uffff]/g, escapeCodeUnit);
     await connection.query(text, [position, id, Buffer.from(message).toString('base64'), ascii]);
   }
 

@@ -1,4 +1,5 @@
 import { textForOutside } from '@streambus/metadata';
+import { escapeCodeUnit } from '@streambus/runtime';
 import { type DestinationStream, type Logger as PinoLogger, pino } from 'pino';
 import type { LogLine, LogSink } from './buffered-logger.ts';
 
@@ -73,10 +74,7 @@ export async function openPinoSink(options: PinoSinkOptions): Promise<PinoSink> 
  * would obey them.
  */
 function escapeControls(text: string): string {
-  return text.replace(
-    /[\u007f-\u009f\u200e\u200f\u2028-\u202e\u2066-\u2069]/g,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
+  return text.replace(/[\u007f-\u009f\u200e\u200f\u2028-\u202e\u2066-\u2069]/g, escapeCodeUnit);
 }
 
 /** Attempts, 100 ms apart, to write the last lines of a process that exits. */

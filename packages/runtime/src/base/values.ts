@@ -29,3 +29,8 @@ export function joinBytes(pieces: readonly Uint8Array[]): Uint8Array {
   }
   return bytes;
 }
+
+/** Writes a UTF-16 code unit as `\uXXXX`. It is meant as the replacer of `String.replace`. */
+export function escapeCodeUnit(unit: string): string {
+  return `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+}

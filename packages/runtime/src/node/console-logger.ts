@@ -4,6 +4,7 @@ import { checkFields } from '../arguments/check-argument.ts';
 import { is } from '../arguments/rules.ts';
 import type { LogFields, Logger } from '../base/logger.ts';
 import { isError } from '../base/realms.ts';
+import { escapeCodeUnit } from '../base/values.ts';
 import type { Clock } from '../ports/clock.ts';
 import { nodeClock } from './node-clock.ts';
 
@@ -72,7 +73,5 @@ function valueText(value: unknown): string {
 
 /** Escapes control characters, so that user input cannot forge log lines or control the terminal. */
 function escapeControls(text: string): string {
-  return text.replace(/\p{Cc}|[\u2028\u2029]/gu, (character) => {
-    return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  });
+  return text.replace(/\p{Cc}|[\u2028\u2029]/gu, escapeCodeUnit);
 }

@@ -1,3 +1,5 @@
+import { escapeCodeUnit } from '@streambus/runtime';
+
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** Control characters except tab and line feed, and characters that change the text direction. */
@@ -6,7 +8,7 @@ const disturbingByte = /[^\t\n\x20-\x7e]/g;
 
 /** Escapes characters that would move a terminal's cursor or change its state. */
 export function toTerminalText(text: string): string {
-  return text.replace(disturbing, (character) => `\\u${hex(character, 4)}`);
+  return text.replace(disturbing, escapeCodeUnit);
 }
 
 /** The same for bytes; if they are not valid UTF-8, all but ASCII is escaped. */
@@ -15,11 +17,11 @@ export function toTerminalBytes(bytes: Buffer): Buffer {
   try {
     text = decoder.decode(bytes);
   } catch {
-    return Buffer.from(bytes.toString('latin1').replace(disturbingByte, (byte) => `\\x${hex(byte, 2)}`));
+    return Buffer.from(bytes.toString('latin1').replace(disturbingByte, (byte) => `\\x${hex(byte)}`));
   }
   return Buffer.from(toTerminalText(text));
 }
 
-function hex(character: string, digits: number): string {
-  return character.charCodeAt(0).toString(16).padStart(digits, '0');
+function hex(character: string): string {
+  return character.charCodeAt(0).toString(16).padStart(2, '0');
 }

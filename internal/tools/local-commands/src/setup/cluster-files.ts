@@ -1,3 +1,4 @@
+import { escapeCodeUnit } from '@streambus/runtime';
 /** The contents of the files that `cluster init` writes besides the certificates. */
 import { formatSocketAddress } from '@streambus/settings';
 import { fileNames } from '../certs/certificate-directory.ts';
@@ -38,9 +39,7 @@ export function productionSettings(
 /** The administrator's connection file. @param caPath - absolute, because tools resolve it against their working directory */
 export function adminProperties(brokers: readonly PlannedBroker[], password: string, caPath: string): string {
   // Java reads properties as Latin-1, and a backslash as an escape.
-  const escaped = caPath
-    .replaceAll('\\', '\\\\')
-    .replaceAll(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  const escaped = caPath.replaceAll('\\', '\\\\').replaceAll(/[^ -~]/g, escapeCodeUnit);
   return `bootstrap.servers=${brokers.map(({ host, kafkaPort: port }) => formatSocketAddress({ host, port })).join(',')}
 security.protocol=SASL_SSL
 sasl.mechanism=SCRAM-SHA-512

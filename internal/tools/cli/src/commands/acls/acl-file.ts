@@ -1,6 +1,6 @@
 import { aclCodes } from '@streambus/client/admin';
 import { accessRuleProblem } from '@streambus/metadata';
-import { isJsonObject } from '@streambus/runtime';
+import { escapeCodeUnit, isJsonObject } from '@streambus/runtime';
 import { type AccessRule, clusterResource, parsePrincipal, parseSubnet, registryResource } from '@streambus/security';
 import { didYouMean } from '@streambus/settings';
 import { CliError } from '../../base/errors.ts';
@@ -13,7 +13,7 @@ const resourceTypes = Object.keys(aclCodes.resourceType) as readonly AccessRule[
 /** One ACL on each line, for diffs. The text is ASCII, so that a shell or editor with another encoding changes no name. */
 export function formatAclFile(rules: readonly AccessRule[]): string {
   const text = `[${rules.map((rule) => `\n  ${JSON.stringify(rule, [...fields])}`).join(',')}\n]\n`;
-  return text.replaceAll(/[^\n -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return text.replaceAll(/[^\n -~]/g, escapeCodeUnit);
 }
 
 /**
