@@ -58,3 +58,13 @@ it.each([
   await expect(setPassword({ call }, random, 'ann', 'secret', { disconnect: true })).rejects.toThrow(message);
   expect(call).toHaveBeenCalledOnce();
 });
+
+it.each([
+  [errorCodes.NONE, [2]],
+  [errorCodes.DUPLICATE_RESOURCE, [2, 1, 1]],
+])('sends the credentials of a password together, and after the response %i as %j', async (errorCode, counts) => {
+  const call = vi.fn().mockResolvedValue({ results: [{ errorCode: errorCodes.NONE }] });
+  call.mockResolvedValueOnce({ results: [{ errorCode }] });
+  await setPassword({ call }, { bytes: (length) => new Uint8Array(length) }, 'ann', 'secret');
+  expect(call.mock.calls.map(([, , request]) => request.upsertions.length)).toEqual(counts);
+});

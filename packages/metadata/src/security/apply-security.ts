@@ -172,6 +172,6 @@ function areOnePassword(one: ScramCredential, other: ScramCredential): boolean {
 const ownSaltBytes = 24;
 
 /** Whether StreamBus made the salt: 24 random bytes. The salts of Kafka's tools are text. */
-function hasOwnSalt({ salt }: ScramCredential): boolean {
+export function hasOwnSalt({ salt }: Pick<ScramCredential, 'salt'>): boolean {
   return salt.length === ownSaltBytes && salt.some((byte) => byte < 0x20 || byte > 0x7e);
 }

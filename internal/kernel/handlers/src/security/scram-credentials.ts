@@ -13,6 +13,7 @@ import {
   submitEach,
   type UserCredentials,
 } from '@streambus/metadata';
+import { hasOwnSalt } from '@streambus/metadata/internal';
 import { mapInTurns } from '@streambus/runtime';
 import { clusterResource, scramKeys, scramMechanisms } from '@streambus/security';
 import type { Handler } from '@streambus/server';
@@ -62,7 +63,6 @@ export function describeUserScramCredentialsHandler({
         const barrier = [...counts.keys()].some((user) => !scramCredentials.has(user));
         ({ scramCredentials } = await store.read({ barrier }));
       } catch (thrown) {
-        if (!(thrown instanceof MetadataError)) throw thrown;
         return { ...unthrottled, ...failureOf(thrown), results: [] };
       }
       const names = counts.size === 0 ? [...scramCredentials.keys()] : [...counts.keys()].sort();
@@ -115,9 +115,12 @@ export function alterUserScramCredentialsHandler(
         return { ...unthrottled, results: Array.from(counts.keys(), (user) => ({ user, ...refusal })) };
       }
       const replaced = replacedUser(deletions, upsertions);
-      if (replaced !== undefined) {
-        const result = await replaceUser(services, replaced, upsertions);
-        return { ...unthrottled, results: [{ user: replaced, ...result }] };
+      const user = replaced ?? userOfPassword(deletions, upsertions);
+      if (user !== undefined) {
+        const [problem] = upsertions.flatMap((each) => problemOf(each) ?? []);
+        const submit = replaced === undefined ? storePassword : replaceUser;
+        const result = problem ?? (await submit(services, user, upsertions).catch(failureOf));
+        return { ...unthrottled, results: [{ user, ...result }] };
       }
       const failures = new Map<string, Failure>();
       const valid: (Deletion | Upsertion)[] = [];
@@ -142,6 +145,32 @@ export function alterUserScramCredentialsHandler(
   };
 }
 
+/** The user of a request in which StreamBus's client sets one password for both mechanisms. Kafka allows one at a time. */
+function userOfPassword(deletions: readonly Deletion[], upsertions: readonly Upsertion[]): string | undefined {
+  if (deletions.length > 0 || upsertions.length !== 2 || !upsertions.every(hasOwnSalt)) return undefined;
+  const [first, second] = upsertions;
+  return first?.name === second?.name && first?.mechanism !== second?.mechanism ? first?.name : undefined;
+}
+
+/** Stores both credentials in one log entry. Replacing one of them deletes the other, which would lock its clients out. */
+async function storePassword(
+  { store }: CredentialServices,
+  user: string,
+  upsertions: readonly Upsertion[],
+): Promise<Failure> {
+  // Without placeholders, replacing a user's only credential would delete the new one of the other mechanism.
+  const set = [...placeholdersOf(user), ...upsertions.flatMap((each) => commandOf(each).set)];
+  await store.changeScramCredentials({ set, remove: [] });
+  return success;
+}
+
+/** Credentials that exist only within a log entry, and make its result independent of those that the user had. */
+function placeholdersOf(user: string): ChangeScramCredentialsCommand['set'] {
+  const empty = new Uint8Array();
+  const keys = { iterations: 1, salt: empty, storedKey: empty, serverKey: empty };
+  return scramMechanisms.map((mechanism) => ({ user, mechanism, ...keys }));
+}
+
 /** Brokers that support this metadata level close revoked sessions, even before the level is in force. */
 const revocationFromLevel = 18;
 
@@ -162,39 +191,26 @@ async function replaceUser(
   user: string,
   upsertions: readonly Upsertion[],
 ): Promise<Failure> {
-  const [problem] = upsertions.flatMap((each) => problemOf(each) ?? []);
-  if (problem !== undefined) return problem;
   const kind = 'changeScramCredentials';
-  const names = scramMechanisms.map((mechanism) => ({ user, mechanism }));
-  const empty = new Uint8Array();
-  // Removing a missing credential is refused. With placeholders, no concurrent change can make the batch fail.
-  const placeholders = names.map((name) => ({
-    ...name,
-    iterations: 1,
-    salt: empty,
-    storedKey: empty,
-    serverKey: empty,
-  }));
   const commands: readonly ChangeScramCredentialsCommand[] = [
-    { kind, set: placeholders, remove: [] },
-    { kind, set: [], remove: names },
+    // Removing a missing credential is refused. With placeholders, no concurrent change can make the batch fail.
+    { kind, set: placeholdersOf(user), remove: [] },
+    { kind, set: [], remove: scramMechanisms.map((mechanism) => ({ user, mechanism })) },
     ...upsertions.map(commandOf),
   ];
-  try {
-    const { brokers } = await store.read({ barrier: true });
-    // A fenced broker counts too, because it may still have clients.
-    for (const [id, broker] of brokers) {
-      if (highestLevelOf(broker) >= revocationFromLevel) continue;
-      const message = `broker ${idForOutside(id)} is too old to disconnect a user, so nothing was changed; upgrade it, or change the password without disconnecting and restart every broker`;
-      return failure('INVALID_REQUEST', message);
-    }
-    await store.batch({ commands });
-    // Clients require this confirmation.
-    return { ...success, errorMessage: 'disconnected' };
-  } catch (thrown) {
-    if (!(thrown instanceof MetadataError)) throw thrown;
-    return failureOf(thrown);
+  const { brokers, scramCredentials } = await store.read({ barrier: true });
+  // A fenced broker counts too, because it may still have clients.
+  for (const [id, broker] of brokers) {
+    if (highestLevelOf(broker) >= revocationFromLevel) continue;
+    const message = `broker ${idForOutside(id)} is too old to disconnect a user, so nothing was changed; upgrade it, or change the password without disconnecting and restart every broker`;
+    return failure('INVALID_REQUEST', message);
   }
+  // After a typing error, a success would hide that the leaked password still works.
+  if (!scramCredentials.has(user))
+    return failure('RESOURCE_NOT_FOUND', `there is no user ${quoted(user)}; to create it, leave out "disconnect"`);
+  await store.batch({ commands });
+  // Clients require this confirmation.
+  return { ...success, errorMessage: 'disconnected' };
 }
 
 function countNames(users: readonly { readonly name: string }[]): ReadonlyMap<string, number> {
@@ -252,11 +268,12 @@ async function submitSome(
       failures.set(user, failureOf(new MetadataError(refusal.code, refusal.message)));
     }
   } catch (thrown) {
-    if (!(thrown instanceof MetadataError)) throw thrown;
     for (const { name } of changes) failures.set(name, failureOf(thrown));
   }
 }
 
-function failureOf(error: MetadataError): Failure {
+/** @throws the error, unless it is a MetadataError */
+function failureOf(error: unknown): Failure {
+  if (!(error instanceof MetadataError)) throw error;
   return failure(metadataErrorName(error), error.message);
 }

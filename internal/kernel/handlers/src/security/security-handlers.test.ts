@@ -176,7 +176,7 @@ describe('delegation tokens', () => {
   });
 });
 
-describe('a password that disconnects', () => {
+describe('a new password', () => {
   const upsertion = (mechanism: number, salt: string) => ({
     name: 'ann',
     mechanism,
@@ -202,7 +202,32 @@ describe('a password that disconnects', () => {
     return { call, store, before: store.state };
   }
 
-  it('replaces all credentials and deletes the tokens in one step, before the upgrade is finalized', async () => {
+  it.each([[[]], [[1]], [[2]], [[1, 2]]])('is stored for both mechanisms in one step, after %j', async (earlier) => {
+    const { call, store } = await startWithBroker(18);
+    const set = (mechanisms: readonly number[], byte: string) => {
+      const upsertions = mechanisms.map((mechanism) => ({ ...upsertion(mechanism, byte.repeat(24)), name: 'bob' }));
+      return call(apis.alterUserScramCredentials, { deletions: [], upsertions });
+    };
+    await set(earlier, '\x01');
+    const { version } = store.state;
+    expect((await set([1, 2], '\x02'))?.results).toMatchObject([{ user: 'bob', errorCode: 0 }]);
+    expect(store.state.scramCredentials.get('bob')?.map(({ salt }) => salt[0])).toEqual([2, 2]);
+    expect((await set([1, 1], '\x03'))?.results[0]?.errorMessage).toContain('more than once');
+    expect((await set([1, 2], 'a'))?.results[0]?.errorMessage).toContain('more than once');
+    expect(store.state.version).toBe(version + 1);
+  });
+
+  it('with disconnect creates no user', async () => {
+    const { call, store, before } = await startWithBroker(18);
+    const response = await call(apis.alterUserScramCredentials, {
+      deletions: [{ name: 'nan', mechanism: 0 }],
+      upsertions: [{ ...upsertion(2, revokingSaltPrefix), name: 'nan' }],
+    });
+    expect(response?.results[0]?.errorMessage).toContain('there is no user');
+    expect(store.state).toBe(before);
+  });
+
+  it('with disconnect replaces all credentials and deletes the tokens in one step, before the upgrade is finalized', async () => {
     const { call, store, before } = await startWithBroker(18);
     const response = await call(apis.alterUserScramCredentials, request);
     expect(response?.results).toEqual([{ user: 'ann', errorCode: 0, errorMessage: 'disconnected' }]);

@@ -20,7 +20,8 @@ export interface PasswordOptions {
   readonly iterations?: number | undefined;
   /**
    * For a leaked password: also closes the user's connections on all brokers, and deletes its delegation tokens and all
-   * its earlier credentials. Fails without a change if a broker is too old for that. Default false.
+   * its earlier credentials. Fails without a change if the user does not exist, or a broker is too old for that.
+   * Default false.
    */
   readonly disconnect?: boolean | undefined;
 }
@@ -80,11 +81,17 @@ export async function setPassword(
     upsertions.push({ name: user, mechanism: code, iterations, salt, saltedPassword });
   }
   if (disconnect) return replaceCredentials(transport, user, upsertions);
-  // A request may name each user only once.
-  for (const upsertion of upsertions) {
-    const request = { deletions: [], upsertions: [upsertion] };
-    const { results } = await transport.call('controller', apis.alterUserScramCredentials, request);
-    requireSuccess(results[0], `cannot set the password of ${user}`);
+  const what = `cannot set the password of ${user}`;
+  const store = async (some: readonly Upsertion[]) => {
+    const request = { deletions: [], upsertions: some };
+    return (await transport.call('controller', apis.alterUserScramCredentials, request)).results;
+  };
+  const results = await store(upsertions);
+  // StreamBus stores both credentials atomically. For Kafka and older brokers, a request may name a user only once.
+  if (results.some(({ errorCode }) => errorCode === errorCodes.DUPLICATE_RESOURCE)) {
+    for (const upsertion of upsertions) requireSuccess((await store([upsertion]))[0], what);
+  } else {
+    requireSuccess(results.find(({ errorCode }) => errorCode !== errorCodes.NONE) ?? results[0], what);
   }
 }
 
