@@ -46,6 +46,7 @@ export { readClock } from './apis/read-clock.ts';
 export { readSchemas } from './apis/read-schemas.ts';
 export { readSurvivingRecords } from './apis/read-surviving-records.ts';
 export { resumeSessions } from './apis/resume-sessions.ts';
+export { scheduleValue } from './apis/schedule-value.ts';
 export { shareStates } from './apis/share-states.ts';
 export { withdrawReplicas } from './apis/withdraw-replicas.ts';
 export { copiedPartsOf, partsKey } from './copied-parts.ts';

@@ -1,9 +1,8 @@
-import { resumeSendingMissed, scheduleActions } from '@streambus/broker-api';
+import { resumeSendingMissed, scheduleActions, scheduleValue } from '@streambus/broker-api';
 import { decodeMessage, delaysTopicName, encodeMessage, encodeRecordBatch, errorCodes } from '@streambus/kafka';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { manageSchedulesApi } from '../src/manage-schedules.ts';
 import { QueueLog } from '../src/queue/queue-log.ts';
-import { scheduleValue } from '../src/records/schemas.ts';
 import { decodeStoredRecord, scheduleRecord } from '../src/records/stored-records.ts';
 import { findShortage } from '../src/schedules/capacity.ts';
 import { createWorld } from './world.ts';

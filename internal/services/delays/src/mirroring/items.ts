@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import type { copyDelays } from '@streambus/broker-api';
+import { scheduleValue } from '@streambus/broker-api';
 import { decodeMessage, encodeMessage, type RecordInput, type ResponseOf, zeroUuid } from '@streambus/kafka';
-import { scheduleValue } from '../records/schemas.ts';
 import {
   type SeenId,
   type StoredSchedule,

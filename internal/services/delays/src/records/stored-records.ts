@@ -1,3 +1,4 @@
+import { scheduleValue } from '@streambus/broker-api';
 import { decodeMessage, encodeMessage, KafkaError, type MessageOf, type RecordInput } from '@streambus/kafka';
 import type { Random } from '@streambus/runtime';
 import {
@@ -5,7 +6,6 @@ import {
   partitionKey,
   recordTypes,
   scheduleKey,
-  scheduleValue,
   seenKey,
   seenValue,
   sourceValue,

@@ -12,6 +12,11 @@ type KnownBrokers = ResponseOf<typeof describeKnownBrokers>;
 const timeoutMs = 15_000;
 const retryAfterMs = 300;
 
+/** @returns undefined if the broker is not StreamBus, or refuses the request */
+export function readKnownBrokers(transport: CommandTransport): Promise<KnownBrokers | undefined> {
+  return transport.call('any', describeKnownBrokers, {}, { version: 0 }).catch(ignoreRefusal);
+}
+
 /**
  * Returns the cluster as one broker knows it, if there is no controller and the broker knows why.
  *
@@ -19,7 +24,7 @@ const retryAfterMs = 300;
  */
 export async function findWithoutController(transport: CommandTransport): Promise<KnownBrokers | undefined> {
   for (const endMs = nodeClock.monotonicMs() + timeoutMs; ; await delay(nodeClock, retryAfterMs)) {
-    const known = await transport.call('any', describeKnownBrokers, {}, { version: 0 }).catch(ignoreRefusal);
+    const known = await readKnownBrokers(transport);
     if (known === undefined || known.controllerId >= 0) return undefined;
     if (known.waitsFor !== '' || nodeClock.monotonicMs() > endMs) return known;
   }

@@ -35,6 +35,7 @@ import { warnOrRefuse } from '../options/strict.ts';
 import { type ConfirmOption, confirm } from '../output/confirm.ts';
 import { printResult, type ResultOptions } from '../output/result.ts';
 import { advise, warn } from '../output/warning.ts';
+import { warnOfBroaderGrants, warnOfPausedSchedules } from './acls/consequences.ts';
 import { formatRules } from './acls/format-rules.ts';
 import { defineExport, defineImport } from './acls/transfer.ts';
 import { formatUndo } from './acls/undo.ts';
@@ -185,6 +186,8 @@ function defineRemove(command: Command, context: CliContext): void {
     const gone = distinct([...rules, ...matches]);
     if (user === undefined && !options.yes) warnOfDenials(gone, context);
     printUndo(gone);
+    await warnOfBroaderGrants(context, transport, filters, gone);
+    await warnOfPausedSchedules(context, transport, 'removed', gone);
   });
 }
 

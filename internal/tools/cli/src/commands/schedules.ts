@@ -6,6 +6,7 @@ import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
 import { readConnection } from '../client/connection.ts';
+import { type Ownership, readOwners } from '../client/schedule-owners.ts';
 import { createTransport } from '../client/transport.ts';
 import { countOption } from '../options/options.ts';
 import { printResult } from '../output/result.ts';
@@ -91,20 +92,29 @@ function defineCreate(command: Command, context: CliContext): void {
 }
 
 function defineList(command: Command, context: CliContext): void {
-  command.description('list schedules');
+  command.description('list schedules').option('--owners', 'also show the user whose permissions each schedule uses');
   addCommonOptions(command);
-  command.action(async (options: CommonOptions) => {
+  command.action(async (options: CommonOptions & { readonly owners?: true }) => {
+    const transport = createTransport(await readConnection(options, context), 'cannot list schedules');
     // In a listing, `sendsMissed` requests the keys and values, which the table does not show.
-    const request = { name: '', sendsMissed: options.json === true };
-    const schedules = await call(options, context, 'list', 'cannot list schedules', request);
+    const request = { action: scheduleActions.indexOf('list'), name: '', sendsMissed: options.json === true };
+    const { schedules } = await transport.call('any', manageSchedules, request, { version: 0 });
+    const owners = options.owners && (await readOwners(transport, schedules));
     const sorted = schedules.toSorted((one, other) => (one.name < other.name ? -1 : 1));
     const rows = sorted.map(({ name, topic, cron, timeZone, isPaused, nextTimes: [nextMs] }) => [
       ...[name, topic, cron, timeZone],
       isPaused || nextMs === undefined ? 'paused' : formatTime(nextMs, timeZone),
+      ...(owners ? [formatOwner(owners.get(name))] : []),
     ]);
-    const table = formatTable(['NAME', 'TOPIC', 'CRON', 'TIME ZONE', 'NEXT TIME'], rows);
-    printResult(context, options, sorted.map(toJson), rows.length === 0 ? 'there are no schedules\n' : table);
+    const table = formatTable(['NAME', 'TOPIC', 'CRON', 'TIME ZONE', 'NEXT TIME', ...(owners ? ['OWNER'] : [])], rows);
+    const json = sorted.map((schedule) => ({ ...toJson(schedule), ...owners?.get(schedule.name) }));
+    printResult(context, options, json, rows.length === 0 ? 'there are no schedules\n' : table);
   });
+}
+
+function formatOwner(ownership: Ownership | undefined): string {
+  if (ownership === undefined) return 'unknown (needs Read on the topic)';
+  return (ownership.owner || 'none') + (ownership.isDenied ? ' (was denied Write)' : '');
 }
 
 function defineResume(command: Command, context: CliContext): void {

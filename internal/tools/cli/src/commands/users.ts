@@ -2,7 +2,6 @@ import { type AdminTransport, deleteUser, listUsers, setPassword, type UserSumma
 import { rethrowProgrammingError, toError } from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
 import { type ScramMechanism, scramMechanisms } from '@streambus/security';
-import { didYouMean } from '@streambus/settings';
 import { type Command, Option } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
@@ -14,7 +13,7 @@ import { readConnection } from '../client/connection.ts';
 import { contactBroker } from '../client/first-contact.ts';
 import { userOf } from '../client/missing-permission.ts';
 import { failAs } from '../client/refusals.ts';
-import { createTransport } from '../client/transport.ts';
+import { type CommandTransport, createTransport } from '../client/transport.ts';
 import { countOption } from '../options/options.ts';
 import { type StrictOption, warnOrRefuse } from '../options/strict.ts';
 import { type ConfirmOption, confirmOnTerminal } from '../output/confirm.ts';
@@ -22,6 +21,8 @@ import { printResult } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
 import { advise, warn } from '../output/warning.ts';
 import { promptForPassword, readPasswordFile } from '../security/passwords.ts';
+import { findUsers, requireUsers } from './users/find-users.ts';
+import { findRemainingAccess } from './users/remaining-access.ts';
 
 const examples = `
 Users authenticate with SASL: SCRAM-SHA-256, SCRAM-SHA-512, or PLAIN. ACLs
@@ -82,10 +83,13 @@ function defineAdd(command: Command, context: CliContext): void {
     const connection = await readConnection(options, context);
     const password = await readNewPassword(user, options, context);
     const transport = createTransport(connection, `cannot add ${user}`);
-    const [before] = await listUsers(transport, [user]);
+    const { disconnect } = options;
+    const [before] = await (disconnect
+      ? requireUsers(transport, [user], '\nto create it, leave out --disconnect')
+      : findUsers(transport, [user]));
     const isNew = before === undefined;
     const mechanisms = options.mechanism === undefined ? scramMechanisms : [options.mechanism];
-    const { disconnect } = options;
+    const warnOfAccess = await prepareAccessWarnings(context, connection, transport, disconnect ? [user] : []);
     await changeUser(connection, transport, user, `cannot set the password of ${user}`, (through) =>
       setPassword(through, nodeRandom, user, password, { mechanisms, iterations: options.iterations, disconnect }),
     );
@@ -94,7 +98,9 @@ function defineAdd(command: Command, context: CliContext): void {
     const changed = other === undefined ? 'password' : `${options.mechanism} password`;
     const closed = disconnect ? ', and revoked its connections and delegation tokens' : '';
     const text = isNew ? `added user ${user}\n` : `changed the ${changed} of ${user}${closed}\n`;
-    printResult(context, options, { user, added: isNew, mechanisms }, text);
+    printResult(context, options, { user, added: isNew, mechanisms, disconnected: disconnect }, text);
+    await warnOfAccess();
+    if (!isNew && !disconnect) hint(context, 'its connections stay open; after a leak, repeat this with --disconnect');
     const note = isNew
       ? await noteOnNewUser(transport, user)
       : other && `${other.mechanism} may still accept the old password; to replace both, leave out --mechanism`;
@@ -124,11 +130,12 @@ function defineRemove(command: Command, context: CliContext): void {
     const transport = createTransport(connection, `cannot remove ${names.join(', ')}`, {
       needsConfirmation: options.ifExists,
     });
-    const users = await (options.ifExists === true ? listUsers(transport, names) : requireUsers(transport, names));
+    const users = await (options.ifExists === true ? findUsers(transport, names) : requireUsers(transport, names));
     const present = users.map(({ user }) => user);
     const lockout = await noteOnRemoval(transport, present);
     if (lockout !== undefined) warnOrRefuse(context, options, lockout, 'SB_LAST_SUPER_USER');
     await confirmOnTerminal(context, options, present, (what) => `Remove ${what}?`);
+    const warnOfAccess = await prepareAccessWarnings(context, connection, transport, present);
     const ownLast = users.toSorted(
       (one, other) => Number(isOwn(connection, one.user)) - Number(isOwn(connection, other.user)),
     );
@@ -139,11 +146,37 @@ function defineRemove(command: Command, context: CliContext): void {
     );
     const removed = done.map(({ user }) => user);
     printResult(context, options, { removed }, removed.map((user) => `removed user ${user}\n`).join(''));
+    if (removed.length > 0) {
+      await warnOfAccess();
+      hint(context, 'ACLs and quotas stay; "streambus acls remove USER" removes the ACLs');
+    }
     throwFailures();
   });
 }
 
-/** Each credential takes a request, and the first one ends the password that the command has authenticated with. */
+/**
+ * Returns a function to call after users are revoked. The check runs then, when they can add nothing more, unless the
+ * command revokes its own user and could no longer authenticate.
+ */
+async function prepareAccessWarnings(
+  context: CliContext,
+  connection: ClientConnection,
+  transport: CommandTransport,
+  users: readonly string[],
+): Promise<() => Promise<void>> {
+  const find = () => findRemainingAccess(transport, users);
+  const early = users.some((user) => isOwn(connection, user)) ? await find() : undefined;
+  return async () => {
+    for (const [problem, code] of early ?? (await find())) warn(context, problem, code);
+  };
+}
+
+/** Reminds a person of documented behavior, on which a script may rely without a warning. */
+function hint({ stdout, stderr }: CliContext, text: string): void {
+  if (stdout.isTTY === true) stderr.write(`${text}\n`);
+}
+
+/** Each credential can take a request, and the first one ends the password that the command has authenticated with. */
 function changeUser(
   connection: ClientConnection,
   transport: AdminTransport,
@@ -181,15 +214,6 @@ async function readNewPassword(user: string, options: AddOptions, context: CliCo
   const password = await promptForPassword(context, `new password of ${user}`);
   if (password === (await promptForPassword(context, 'the same again'))) return password;
   throw new CliError('CLI_FAILED', 'the two passwords differ; nothing was changed');
-}
-
-/** @throws CliError for the first user that does not exist */
-async function requireUsers(transport: AdminTransport, names: readonly string[]): Promise<readonly UserSummary[]> {
-  const users = await listUsers(transport, names);
-  const missing = names.find((name) => users.every(({ user }) => user !== name));
-  if (missing === undefined) return users;
-  const known = (await listUsers(transport)).map(({ user }) => user);
-  throw new CliError('CLI_FAILED', `there is no user ${missing}${didYouMean(missing, known)}`);
 }
 
 function formatUsers(users: readonly UserSummary[]): string {

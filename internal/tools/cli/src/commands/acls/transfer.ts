@@ -14,6 +14,7 @@ import { warnOrRefuse } from '../../options/strict.ts';
 import { printResult } from '../../output/result.ts';
 import { readFileOption } from '../../records/input.ts';
 import { formatAclFile, parseAclFile } from './acl-file.ts';
+import { warnOfPausedSchedules } from './consequences.ts';
 import { formatRules } from './format-rules.ts';
 import { isOrdinary } from './undo.ts';
 
@@ -48,6 +49,7 @@ export function defineImport(command: Command, context: CliContext): void {
     const table = added.length === 0 ? '' : formatRules(added);
     const summary = `${options.dryRun ? 'would add' : 'added'}: ${added.length}; already present: ${existing}; only in the cluster, and kept: ${others}\n`;
     printResult(context, options, { added, existing, others, dryRun: options.dryRun === true }, table + summary);
+    await warnOfPausedSchedules(context, transport, 'added', added);
   });
 }
 
