@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findMissing } from './readiness.ts';
+import { diagnose, findMissing } from './readiness.ts';
 
 const ready = { waitsFor: null, brokers: [{ id: 1, status: 'active' }], offline: 0, underReplicated: 0 };
 
@@ -15,4 +15,18 @@ it.each([
   ['not in sync', { underReplicated: 1 }],
 ])('names what is missing: %s', (reason, change) => {
   expect(findMissing({ ...ready, ...change })).toEqual([expect.stringContaining(reason)]);
+});
+
+it.each([
+  [['wrongCredentials', 'wrongCredentials', 'wrongCredentials'], [/password is wrong/]],
+  [
+    ['wrongCredentials', 'wrongCredentials', 'timeout'],
+    [/even the right password/, /^c listens.*peer ports/],
+  ],
+  [['wrongCredentials', 'wrongCredentials', 'unreachable'], [/even the right password/]],
+  [['wrongCredentials'], [/even the right password/]],
+  [['unreachable', 'unreachable', 'unreachable'], [/^no broker serves this computer$/]],
+] as const)('tells a wrong password from a missing founder: %j', (problems, lines) => {
+  const addresses = ['a', 'b', 'c'].slice(0, problems.length);
+  expect(diagnose(addresses, problems)).toEqual(lines.map((line) => expect.stringMatching(line)));
 });

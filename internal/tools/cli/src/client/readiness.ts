@@ -1,3 +1,4 @@
+import { ConnectionError, type ConnectionProblem } from '@streambus/client/connection';
 import { countedPartitions } from '@streambus/runtime';
 import { CliError } from '../base/errors.ts';
 import { readBrokerProblems, readHealth } from './broker-problems.ts';
@@ -15,6 +16,8 @@ interface Readiness {
 
 /** A starting broker accepts connections without responding. The caller asks again, so this need not outlast a start. */
 const contactTimeout = 5000;
+/** Fewer addresses than this are probably only a part of the cluster. */
+const minFounders = 3;
 
 /** Finds what keeps a cluster from being ready. @throws CliError if a request fails, or a disk is full */
 export async function readReadiness(given: ClientConnection): Promise<Readiness> {
@@ -27,9 +30,9 @@ export async function readReadiness(given: ClientConnection): Promise<Readiness>
     const failures = await findFailingAddresses(connection);
     if (failures.length < connection.bootstrapBrokers.length)
       return { brokers: [], missing: [reached.message, ...failures] };
-    const rule =
-      'no broker accepts this command; a new cluster refuses even the right password until all its founders run and reach each other at their peer ports';
-    return { brokers: [], missing: [rule, ...failures] };
+    const errors: readonly unknown[] = reached.cause instanceof AggregateError ? reached.cause.errors : [];
+    const problems = errors.map((error) => (error instanceof ConnectionError ? error.problem : undefined));
+    return { brokers: [], missing: [...diagnose(connection.bootstrapBrokers, problems), ...failures] };
   }
   const { cluster, transport } = reached;
   const brokers = cluster.brokers.map(({ id }) => id);
@@ -48,6 +51,32 @@ export async function readReadiness(given: ClientConnection): Promise<Readiness>
   const { disks, unknown } = await readDisks(transport, cluster.brokers);
   requireDiskSpace(disks);
   return { brokers, missing: unknown.map((id) => `broker ${id} has not reported its disk`) };
+}
+
+/**
+ * Explains why all addresses have failed. A broker responds only once it has joined a majority, and the first user is
+ * created when all founders have joined. So a refused password is wrong only if no founder is absent.
+ */
+export function diagnose(
+  addresses: readonly string[],
+  problems: readonly (ConnectionProblem | undefined)[],
+): readonly string[] {
+  const having = (...wanted: readonly ConnectionProblem[]) =>
+    addresses.filter((_, at) => wanted.some((problem) => problem === problems[at]));
+  const refusing = having('wrongCredentials').length;
+  if (refusing === addresses.length && refusing >= minFounders)
+    return [
+      `the user or password is wrong, unless the cluster has more founders than these ${refusing} running brokers`,
+    ];
+  return [
+    refusing > 0
+      ? 'a new cluster refuses even the right password until all its founders run and reach each other'
+      : 'no broker serves this computer',
+    ...having('timeout', 'closed', 'mayNeedCertificate').map(
+      (address) =>
+        `${address} listens, but may not have joined the cluster: start the other brokers, open the peer ports between them, and see its log`,
+    ),
+  ];
 }
 
 interface ClusterState extends Pick<ClusterDescription, 'offline' | 'underReplicated' | 'waitsFor'> {
