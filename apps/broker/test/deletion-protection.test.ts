@@ -31,3 +31,13 @@ it('deletes nothing if one name is protected, or for `queues delete` is not a qu
   expect(await run('queues delete hooks plain')).toMatchObject(failure('plain: not a queue'));
   expect(await run('queues delete hooks')).toEqual({ code: 0, stdout: 'deleted hooks\n', stderr: '' });
 });
+
+it('suggests the full name of the setting, and shows that a queue is protected', async () => {
+  const suggested = failure('did you mean streambus.deletion.protection?');
+  expect(await run('queues create bills --config deletion.protection=true')).toMatchObject(suggested);
+  await run('queues create bills');
+  expect(await run('topics alter bills --config deletion.protection=true')).toMatchObject(suggested);
+  expect((await run('queues describe bills')).stdout).not.toContain('protected');
+  await run('topics alter bills --config streambus.deletion.protection=true');
+  expect((await run('queues describe bills')).stdout).toContain('protected from deletion');
+});

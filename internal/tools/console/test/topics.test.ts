@@ -50,6 +50,14 @@ describe('topics in the console', () => {
     expect((await remove('{}')).status).toBe(204);
   });
 
+  it('say after their deletion whether a backup has them', async () => {
+    const topic = fresh('unsaved');
+    await createTopic(test.client, topic);
+    const url = `http://127.0.0.1:${test.broker.adminAddress?.port}/api/v1/topics/${topic}`;
+    const { status, headers } = await fetch(url, { method: 'DELETE' });
+    expect([status, headers.get('streambus-backup')]).toEqual([204, 'none']);
+  });
+
   it('are created, configured, extended, emptied and deleted', async () => {
     const name = fresh('life');
     const body = { name, partitions: 1, settings: { 'retention.ms': '5000000' } };

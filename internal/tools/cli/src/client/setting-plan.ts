@@ -5,6 +5,9 @@ import type { PlannedChange, WantedSetting } from '../options/setting-options.ts
 import { throwFirst } from './refusals.ts';
 import type { CommandTransport } from './transport.ts';
 
+/** The prefix of the settings that Kafka lacks. It is easily forgotten, and too long to count as a typo. */
+export const ownPrefix = 'streambus.';
+
 type ConfiguredType = 'topic' | 'group';
 
 /** Returns the settings that are set on each topic or group itself; empty if the user may not read them. */
@@ -35,7 +38,7 @@ export async function planSettings(
   const { values, errors } = await describeConfigs(transport, type, names, { includeSynonyms: true });
   throwFirst(errors, 'cannot read the settings of', transport.user, { operation: 'describeConfigs', type });
   // Brokers list some settings only if they are set, or requested by name.
-  const keys = changes.map(({ key }) => key);
+  const keys = changes.flatMap(({ key }) => [key, ownPrefix + key]);
   const named = await describeConfigs(transport, type, names, { includeSynonyms: true, keys });
   throwFirst(named.errors, 'cannot read the settings of', transport.user, { operation: 'describeConfigs', type });
   return [...values].flatMap(([name, listed]) => {
@@ -51,7 +54,7 @@ export async function planSettings(
 /** Brokers accept the removal of an unknown setting, and refuse its change with a list of all settings. */
 function requireSetting({ key, value }: WantedSetting, configs: readonly ConfigEntry[], name: string): void {
   const known = configs.map((each) => each.name);
-  const suggestion = didYouMean(key, known);
+  const suggestion = didYouMean(known.includes(ownPrefix + key) ? ownPrefix + key : key, known);
   if (known.includes(key) || (value !== null && suggestion === '')) return;
   throw new CliError('CLI_FAILED', `cannot change ${name}: INVALID_CONFIG: there is no setting ${key}${suggestion}`);
 }

@@ -54,8 +54,9 @@ export function send<Result = void>(
   method: 'POST' | 'PUT' | 'PATCH' | 'DELETE',
   path: string,
   body?: object,
+  onHeaders?: (headers: Headers) => void,
 ): Promise<Result> {
-  return request<Result>(method, path, body, changeWithinMs);
+  return request<Result>(method, path, body, changeWithinMs, undefined, onHeaders);
 }
 
 async function request<Result>(
@@ -64,6 +65,7 @@ async function request<Result>(
   body: object | undefined,
   withinMs: number,
   signal?: AbortSignal,
+  onHeaders?: (headers: Headers) => void,
 ): Promise<Result> {
   const given = new AbortController();
   const timer = window.setTimeout(() => given.abort(), withinMs);
@@ -74,6 +76,7 @@ async function request<Result>(
       ...(body !== undefined && { body: JSON.stringify(body), headers: { 'content-type': 'application/json' } }),
       signal: given.signal,
     });
+    onHeaders?.(response.headers);
     const text = await response.text();
     if (response.ok) return (text === '' ? undefined : JSON.parse(text)) as Result;
     throw errorOf(response.status, text);

@@ -1,11 +1,10 @@
 import { signal } from '@preact/signals';
 
-const shownMs = 5000;
 const current = signal<readonly { readonly id: number; readonly text: string }[]>([]);
 let lastId = 0;
 
 /** Shows a confirmation for a few seconds. */
-export function notify(text: string): void {
+export function notify(text: string, shownMs = 5000): void {
   lastId += 1;
   const id = lastId;
   current.value = [...current.value, { id, text }];

@@ -3,7 +3,7 @@ import {
   createPartitions,
   createTopics,
   deleteRecords,
-  deleteTopics,
+  deleteTopicsWithBackup,
   kafkaErrorOf,
   logEnd,
   logStart,
@@ -76,7 +76,8 @@ export const topicRoutes = {
   delete: defineRoute({
     method: 'DELETE',
     path: '/topics/:topic',
-    summary: 'Deletes a topic with all its records.',
+    summary:
+      'Deletes a topic with all its records. The response header `streambus-backup` says whether the backup has them: `saved`, `unsaved`, `unknown`, or `none` without a backup.',
   }),
   empty: defineRoute({
     method: 'DELETE',
@@ -177,8 +178,13 @@ function addChanges(app: ConsoleApp): void {
     return describe(cluster, name);
   });
   serve(app, topicRoutes.delete, async ({ context, name }) => {
-    const errors = await deleteTopics(withTimeout(context.var.cluster, timeoutMs), [name('topic')], { timeoutMs });
+    const { errors, backup } = await deleteTopicsWithBackup(
+      withTimeout(context.var.cluster, timeoutMs),
+      [name('topic')],
+      { timeoutMs },
+    );
     requireAll(errors, 'topic', 'Delete');
+    context.header('streambus-backup', backup || 'unknown');
   });
   serve(app, topicRoutes.empty, async ({ context, name }) => {
     const { cluster } = context.var;

@@ -16,6 +16,7 @@ import { CliError } from '../../base/errors.ts';
 import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
 import { readConnection } from '../../client/connection.ts';
 import { withQueue } from '../../client/queues.ts';
+import { selectProtected } from '../../client/topics/protected-topics.ts';
 import { createTransport } from '../../client/transport.ts';
 import { formatDuration } from '../../output/duration.ts';
 import { printResult } from '../../output/result.ts';
@@ -63,9 +64,12 @@ export function defineDescribe(command: Command, context: CliContext): void {
   command.description('show the counts, rate limit and schedules of a queue').argument('<QUEUE>', 'name of the queue');
   addCommonOptions(command);
   command.action(async (name: string, options: CommonOptions) => {
-    const { queue, schedules } = await read(name, options, context);
+    const { queue, schedules, transport } = await read(name, options, context);
     const table = formatTable([...headings, 'BYTES'], [[...toRow(name, queue), String(queue.bytes)]]);
-    const text = table + formatFeatures(queue) + (schedules.length === 0 ? '' : `\n${formatSchedules(schedules)}`);
+    const protection =
+      !options.json && (await selectProtected(transport, [name])).length > 0 ? 'protected from deletion\n' : '';
+    const text =
+      table + protection + formatFeatures(queue) + (schedules.length === 0 ? '' : `\n${formatSchedules(schedules)}`);
     printResult(context, options, { ...toJson(name, queue), schedules: schedules.map(scheduleToJson) }, text);
   });
 }
@@ -93,7 +97,7 @@ function read(name: string, options: CommonOptions, context: CliContext) {
     const queue = await describeQueue(transport, name);
     const withHeaders = queue.keptJobs !== undefined;
     const withRecords = withHeaders || options.json === true;
-    return { queue, schedules: await listSchedules(transport, { topic: name, withRecords, withHeaders }) };
+    return { transport, queue, schedules: await listSchedules(transport, { topic: name, withRecords, withHeaders }) };
   });
 }
 

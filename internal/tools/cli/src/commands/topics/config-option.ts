@@ -3,6 +3,7 @@ import { suggest } from '@streambus/settings';
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
+import { ownPrefix } from '../../client/setting-plan.ts';
 import { pairsOption } from '../../options/options.ts';
 import { type StrictOption, warnOrRefuse } from '../../options/strict.ts';
 
@@ -45,7 +46,9 @@ export function settingsError(error: CliError, { config = [] }: ConfigOption): C
 function findMistypedTopicSetting(keys: readonly string[]): string | undefined {
   const known = topicConfigDefinitions.map(({ name }) => name);
   for (const key of keys) {
-    const name = known.includes(key) ? undefined : suggest(key, known);
+    const name = known.includes(key)
+      ? undefined
+      : (known.find((each) => each === ownPrefix + key) ?? suggest(key, known));
     if (name !== undefined) return `there is no setting ${key}; did you mean ${name}?`;
   }
   return undefined;

@@ -1,5 +1,5 @@
-import { describeConfigs, readMetadata } from '@streambus/client/admin';
-import { describeProtection, isProtected, protectionKey } from '@streambus/metadata/internal';
+import { readMetadata } from '@streambus/client/admin';
+import { describeProtection } from '@streambus/metadata/internal';
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { readBackups } from '../../client/backup-status.ts';
@@ -7,6 +7,7 @@ import { brokerTimeoutMs } from '../../client/broker-problems.ts';
 import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
 import { readConnection } from '../../client/connection.ts';
 import { requireSameTopics } from '../../client/same-topics.ts';
+import { selectProtected } from '../../client/topics/protected-topics.ts';
 import { deleteTopics, findMissingTopics, type RefusedTopic, refusedError } from '../../client/topics/topic-changes.ts';
 import { type CommandTransport, createTransport } from '../../client/transport.ts';
 import { addTopicArgument, type TopicOption, theTopics } from '../../options/topic-argument.ts';
@@ -14,6 +15,7 @@ import { type ConfirmOption, confirmOnTerminal } from '../../output/confirm.ts';
 import { printResult } from '../../output/result.ts';
 import { warn } from '../../output/warning.ts';
 import { describeRisk, describeUnsaved, resolveBackup } from './deletion-backup.ts';
+import { describeOrphans } from './orphaned-replicas.ts';
 
 interface DeleteOptions extends CommonOptions, TopicOption, ConfirmOption {
   readonly ifExists?: true;
@@ -35,7 +37,7 @@ export function defineDelete(command: Command, context: CliContext, kind: Kind):
   );
 }
 
-const contentOf = (kind: Kind): string => (kind === 'queue' ? 'jobs' : 'records');
+const contentOf = (kind: Kind): string => (kind === 'queue' ? 'jobs and schedules' : 'records');
 
 /** Deletes nothing unless every topic exists, and none is known to be protected. */
 async function deleteAll(
@@ -60,8 +62,10 @@ async function deleteAll(
     ...(willAsk || present.length > 1 ? await findProtected(transport, present) : []),
   ];
   if (problems.length > 0) throw refusedError('delete', problems, names.length > 1 ? '; nothing was deleted' : '');
+  const { brokers, partitions } = await readMetadata(transport, present);
   const confirm = async (): Promise<void> => {
-    if (willAsk) await printRisk(transport, present, context);
+    const risk = willAsk && describeRisk(await readBackups(transport, brokers.keys()), partitions);
+    if (risk) context.stderr.write(`${risk}\n`);
     await confirmOnTerminal(context, options, present, (what) => `Delete ${what} with all ${contentOf(kind)}?`);
   };
   await requireSameTopics(
@@ -84,6 +88,11 @@ async function deleteAll(
   printResult(context, options, results, lines.join(''));
   const unsaved = describeUnsaved(backup, deleted);
   if (unsaved !== undefined) warn(context, unsaved, 'SB_UNSAVED_DELETION');
+  const orphans = describeOrphans(
+    brokers,
+    partitions.filter(({ topic }) => deleted.includes(topic)),
+  );
+  if (orphans !== undefined) warn(context, orphans, 'SB_DISK_ORPHANS');
   if (failed.length > 0) throw refusedError('delete', failed, '');
 }
 
@@ -93,17 +102,11 @@ async function findOrdinary(transport: CommandTransport, names: readonly string[
   return names.flatMap((topic) => (topics.get(topic)?.isQueue ? [] : { topic, error: 'INVALID_REQUEST', reason }));
 }
 
-/** Skips topics whose settings the user may not read: the brokers enforce the protection in any case. */
 async function findProtected(transport: CommandTransport, names: readonly string[]): Promise<readonly RefusedTopic[]> {
-  const { values } = await describeConfigs(transport, 'topic', names, { keys: [protectionKey] });
   const error = 'POLICY_VIOLATION';
-  return [...values]
-    .filter(([, entries]) => isProtected(new Map(entries.map(({ name, value }) => [name, value ?? '']))))
-    .map(([topic]) => ({ topic, error, reason: `${error}: ${describeProtection(topic)}` }));
-}
-
-async function printRisk(transport: CommandTransport, names: readonly string[], { stderr }: CliContext): Promise<void> {
-  const { brokers, partitions } = await readMetadata(transport, names);
-  const risk = describeRisk(await readBackups(transport, brokers.keys()), partitions);
-  if (risk !== undefined) stderr.write(`${risk}\n`);
+  return (await selectProtected(transport, names)).map((topic) => ({
+    topic,
+    error,
+    reason: `${error}: ${describeProtection(topic)}`,
+  }));
 }

@@ -4,6 +4,8 @@ import { ConfirmDialog } from '../../parts/confirm-dialog.tsx';
 import { notify } from '../../parts/notices.tsx';
 import { linkTo } from '../../shell/router.ts';
 
+const warningMs = 60_000;
+
 /** Buttons that empty and delete a topic, after a confirmation. */
 export function TopicActions({ topic }: { readonly topic: string }) {
   const asked = useSignal<'empty' | 'delete' | undefined>(undefined);
@@ -51,7 +53,11 @@ export function TopicActions({ topic }: { readonly topic: string }) {
           isTyped
           onClose={close}
           onConfirm={async () => {
-            await send('DELETE', path);
+            await send('DELETE', path, undefined, (headers) => {
+              const backup = headers.get('streambus-backup');
+              if (backup === 'unsaved' || backup === 'unknown')
+                notify(`Warning: the backup may lack the newest records of ${topic}.`, warningMs);
+            });
             notify(`Deleted ${topic}.`);
             window.location.hash = linkTo(['topics']);
           }}
