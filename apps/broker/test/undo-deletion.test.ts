@@ -1,6 +1,6 @@
-import { connect } from '@streambus/client';
+import { connect, RetryAfter } from '@streambus/client';
 import { apis } from '@streambus/kafka';
-import { makeDirectory, useBroker } from '@streambus-testing/broker';
+import { makeDirectory, runCommand, useBroker } from '@streambus-testing/broker';
 import { afterAll, expect, it } from 'vitest';
 
 const backup = makeDirectory();
@@ -82,6 +82,63 @@ it('adds the unfinished jobs of a deleted queue to the one that its clients have
   expect(await list('delayed')).toMatchObject([{ id: 'later', due }]);
 });
 
+it('finds a deleted queue behind its successor, keeps the order of a key, and adds the jobs only once', async () => {
+  await using cluster = connect(fixture.broker.bootstrap);
+  const queue = cluster.queue<number>('steps');
+  for (const step of [1, 2]) await queue.add(step, { key: 'account' });
+  await queue.add(3, { key: 'account', delayMs: 3_600_000 });
+  const list = async (state: string) => JSON.parse((await run(`queues jobs steps --state ${state} --json`)).stdout);
+  const worker = queue.work({ onError: () => {} }, () => Promise.reject(new RetryAfter(3_600_000)));
+  await expect.poll(() => list('delayed')).toHaveLength(2);
+  await worker.close();
+  await run('queues delete steps');
+  await run('queues create steps');
+  await run('queues add steps 0');
+  await upload();
+
+  const [until = 'no time'] = /--until \S+/.exec((await restore('steps --jobs')).stderr) ?? [];
+  expect((await restore('steps --as steps-copy')).stderr).toMatch(new RegExp(`${until} .*SB_EARLIER_TOPIC`));
+  const undo = () => restore(`steps --jobs ${until}`);
+  expect(await undo()).toMatchObject({ ...success, stdout: expect.stringContaining('after any newer jobs') });
+  const second = await undo();
+  expect(second).toMatchObject(failure('an earlier restore has finished'));
+  expect(await list('waiting')).toMatchObject([{ data: '0' }, { data: '1' }, { data: '2' }]);
+  expect(await list('delayed')).toMatchObject([{ data: '3' }]);
+  await run(/"streambus (.*)"/.exec(second.stderr)?.[1] ?? '');
+  expect(await undo()).toMatchObject(success);
+});
+
+it('fails if a data directory brings a removed user back, and says that it needs no second restore', async () => {
+  await using cluster = connect(fixture.broker.bootstrap);
+  using directory = makeDirectory();
+  await cluster.admin.setPassword('leaver', 'a long password');
+  await run('topics create last');
+  await run('topics delete last');
+  await run('users remove leaver');
+  await upload();
+  const [, until = ''] = /--until (\S+)/.exec((await restore('last')).stderr) ?? [];
+  const into = (name: string, ...more: string[]) =>
+    runCommand([
+      'restore',
+      '--from',
+      `file:${backup.path}`,
+      '--until',
+      until,
+      '--data-dir',
+      `${directory.path}/${name}`,
+      ...more,
+    ]);
+  expect(await into('first')).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/user leaver is back.*without a second restore/),
+  });
+  expect(await into('first', '--accept-loss')).toMatchObject(failure('that has finished'));
+  expect(await into('second', '--accept-loss')).toMatchObject({
+    ...success,
+    stdout: expect.stringContaining('user leaver is back'),
+  });
+});
+
 if (isFull) {
   it('restores the protection of topics and queues, and runs no job twice or while paused', async () => {
     const protect = '--config streambus.deletion.protection=true';
@@ -98,7 +155,10 @@ if (isFull) {
     expect(await restore('hooks --jobs --as running')).toMatchObject(failure('pause it first'));
     expect(await restore('hooks --jobs --as wide')).toMatchObject(failure('as many partitions'));
     expect(await restore('hooks --jobs --as hooks-copy')).toMatchObject(success);
-    expect(await restore('ledger --as ledger-copy')).toMatchObject(success);
+    expect(await restore('ledger --as ledger-copy')).toMatchObject({
+      ...success,
+      stdout: expect.stringContaining('ledger-copy is protected'),
+    });
     expect(await run('queues delete hooks-copy')).toMatchObject(failure('is protected'));
     expect(await run('topics delete ledger-copy')).toMatchObject(failure('is protected'));
   });

@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 export { type BackupSummary, describeBackups } from './inspection/inspect-backup.ts';
+export { readNewestMetadata } from './inspection/newest-metadata.ts';
 export { type Verification, verifyBackup } from './inspection/verify-backup.ts';
 export { type MoveReport, moveBackup } from './moving/move-backup.ts';
 export { RemoteStorage, type RemoteStorageDependencies } from './reading/remote-storage.ts';
@@ -12,5 +13,6 @@ export { noBackupIn } from './restoring/find-cluster.ts';
 export { findLastCommits, type LastCommit } from './restoring/last-commits.ts';
 export { type RestoreReport, restoreCluster } from './restoring/restore-cluster.ts';
 export type { RestoreProgress } from './restoring/restore-records.ts';
+export { describeRevokedAccess, describeRule, type Rule } from './restoring/revoked-access.ts';
 export type { SavedCluster } from './restoring/saved-cluster.ts';
 export { BackupService } from './saving/backup-service.ts';

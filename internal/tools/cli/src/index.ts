@@ -16,12 +16,12 @@ export {
   type ConnectionOptions,
   readConnection,
 } from './client/connection.ts';
-export { runningBrokers } from './client/describe-brokers.ts';
+export { isUnreachableAndDrained, runningBrokers } from './client/describe-brokers.ts';
 export type { ClusterDescription } from './client/described-cluster.ts';
 export type { DynamicSetting } from './client/dynamic-settings.ts';
 export { changeSettings } from './client/dynamic-settings.ts';
 export { describeHiddenReplicas } from './client/hidden-replicas.ts';
-export { readListeners } from './client/known-brokers.ts';
+export { readKnownBrokers, readListeners } from './client/known-brokers.ts';
 export { readReadiness } from './client/readiness.ts';
 export { readTime } from './client/start-position.ts';
 export { createTransport } from './client/transport.ts';

@@ -18,8 +18,10 @@ export function* readPositions({
   shareStates,
   store,
 }: Pick<BrokerServices, 'coordinator' | 'shareStates' | 'store'>): Generator<ReadPosition> {
-  for (const { groupId: group, topic, partitionIndex: partition, offset } of coordinator.committedOffsets())
-    yield { group, topic, partition, offset, isShared: false };
+  for (const { groupId: group, topic, partitionIndex: partition, offset } of coordinator.committedOffsets()) {
+    // In the protocol, -1 means that the group has no offset.
+    if (offset !== -1) yield { group, topic, partition, offset, isShared: false };
+  }
   for (const { groupId: group, topicId, partition, startOffset, deliveryCompleteCount } of shareStates.progress()) {
     const topic = store.state.topicNamesById.get(topicId);
     // A share group has not begun to read before it has a start offset.

@@ -1,26 +1,51 @@
-import type { MetadataState } from '@streambus/metadata';
+import type { MetadataState, Topic } from '@streambus/metadata';
 import type { ObjectStore } from '@streambus/object-store';
-import { isDamage } from '../format/backup-error.ts';
-import { decodeMetadataObject } from '../format/metadata-object.ts';
 import { isoTime } from './describe-losses.ts';
-import type { MetadataObject } from './find-metadata.ts';
+import { type MetadataObject, readIntactMetadata } from './find-metadata.ts';
 
-/**
- * Says which `--until` restores a topic that the newest of the objects lacks. A week can have thousands of objects, so
- * the steps of the search grow, and it may miss a topic that existed only briefly.
- *
- * @param objects - newest first
- */
+/** Says which `--until` restores a topic that the newest of the objects lacks. */
 export async function describeDeletion(
   store: ObjectStore,
   objects: readonly MetadataObject[],
   topic: string,
 ): Promise<string> {
-  const hasTopic = async (at: number): Promise<boolean> => (await read(store, objects[at]))?.topics.has(topic) === true;
+  const deletion = await findDeletion(store, objects, topic);
+  return deletion
+    ? `it was deleted, and ${lastStateOf(deletion)}`
+    : 'if it was deleted, give --until a time before that';
+}
+
+/** Clients create a deleted topic again, so the operator may mean an earlier topic with the name. Undefined if there is none. */
+export async function describeEarlierTopic(
+  store: ObjectStore,
+  objects: readonly MetadataObject[],
+  { name, topicId }: Topic,
+): Promise<string | undefined> {
+  const deletion = await findDeletion(store, objects, name, topicId);
+  return deletion && `an earlier ${name} was deleted, and ${lastStateOf(deletion)}`;
+}
+
+/**
+ * Finds the first object after the last deletion of a topic. A week can have thousands of objects, so the steps of the
+ * search grow, and it may miss a topic that existed only briefly.
+ *
+ * @param objects - newest first
+ * @param currentId - the id of the topic that has the name in the newest object
+ */
+async function findDeletion(
+  store: ObjectStore,
+  objects: readonly MetadataObject[],
+  name: string,
+  currentId?: string,
+): Promise<MetadataObject | undefined> {
+  const hasTopic = async (at: number): Promise<boolean> => {
+    const topic = (await readIntactMetadata(store, objects[at]))?.topics.get(name);
+    return topic !== undefined && topic.topicId !== currentId;
+  };
   let without = 0;
   let found = 1;
   while (!(await hasTopic(found))) {
-    if (found >= objects.length - 1) return 'if it was deleted, give --until a time before that';
+    if (found >= objects.length - 1) return undefined;
     without = found;
     found = Math.min(found + Math.ceil(found / 8), objects.length - 1);
   }
@@ -28,7 +53,7 @@ export async function describeDeletion(
     if (await hasTopic(middle)) found = middle;
     else without = middle;
   }
-  return `it was deleted, and ${lastStateOf(objects[without])}`;
+  return objects[without];
 }
 
 /**
@@ -46,7 +71,7 @@ export async function describeLaterDeletions(
   const advice: string[] = [];
   const remaining = new Set(topics.values());
   for (const object of later) {
-    const state = await read(store, object);
+    const state = await readIntactMetadata(store, object);
     for (const topic of remaining) {
       if (state?.topicNamesById.has(topic.topicId) !== false) continue;
       remaining.delete(topic);
@@ -70,17 +95,8 @@ export async function isLastStateWith(
   next: MetadataObject | undefined,
 ): Promise<boolean> {
   if (untilMs === undefined) return true;
-  return next?.timeMs === untilMs + 1 && (await read(store, next))?.topicNamesById.has(topicId) === false;
+  return next?.timeMs === untilMs + 1 && (await readIntactMetadata(store, next))?.topicNamesById.has(topicId) === false;
 }
 
-const lastStateOf = (firstWithout: MetadataObject | undefined): string =>
-  `--until ${isoTime((firstWithout?.timeMs ?? 1) - 1)} restores its last records`;
-
-async function read(store: ObjectStore, object: MetadataObject | undefined): Promise<MetadataState | undefined> {
-  try {
-    return object && (await decodeMetadataObject(object.key, (await store.get(object.key)).bytes));
-  } catch (thrown) {
-    if (!isDamage(thrown)) throw thrown;
-    return undefined;
-  }
-}
+const lastStateOf = (firstWithout: MetadataObject): string =>
+  `--until ${isoTime(firstWithout.timeMs - 1)} restores its last records`;

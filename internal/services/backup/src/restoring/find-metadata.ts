@@ -1,6 +1,6 @@
 import { isInternalTopic } from '@streambus/kafka';
 import type { MetadataState } from '@streambus/metadata';
-import type { ObjectStore } from '@streambus/object-store';
+import { isStoreError, type ObjectStore } from '@streambus/object-store';
 import { BackupError, isDamage } from '../format/backup-error.ts';
 import { metadataPrefix, timeOf, versionOf } from '../format/keys.ts';
 import { decodeMetadataObject } from '../format/metadata-object.ts';
@@ -64,6 +64,19 @@ export async function findMetadata(store: ObjectStore, clusterId: string, untilM
   }
   const [newest] = damaged.values();
   throw new BackupError('BACKUP_DAMAGED', `the backup has no intact metadata of that time: ${newest?.message}`);
+}
+
+/** Undefined if the object is damaged, or has expired since it was listed. */
+export async function readIntactMetadata(
+  store: ObjectStore,
+  object: MetadataObject | undefined,
+): Promise<MetadataState | undefined> {
+  try {
+    return object && (await decodeMetadataObject(object.key, (await store.get(object.key)).bytes));
+  } catch (thrown) {
+    if (!isDamage(thrown) && !isStoreError(thrown, 'STORE_NOT_FOUND')) throw thrown;
+    return undefined;
+  }
 }
 
 /** @throws BackupError `BACKUP_NOT_FOUND` if all objects are later than a time */

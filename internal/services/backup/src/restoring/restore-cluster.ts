@@ -9,6 +9,7 @@ import { commonTime } from './common-time.ts';
 import { doubtUnmarkedRecords, findUnmarkedRecords } from './compacted-transactions.ts';
 import { createTopicConcern } from './concerning-topic.ts';
 import type { DamagedObject } from './damaged-object.ts';
+import { describeEarlierTopic } from './deleted-topics.ts';
 import { type AbortedTransaction, describeAborted, describeLosses, type Losses } from './describe-losses.ts';
 import { type DoubtfulTransaction, describeDoubts } from './doubtful-transactions.ts';
 import { unsavedCopies } from './mark-losses.ts';
@@ -25,6 +26,7 @@ import {
   restoreRecords,
 } from './restore-records.ts';
 import { droppedSettings, type RestoredBroker, restoredMetadata } from './restored-metadata.ts';
+import { findRevokedAccess } from './revoked-access.ts';
 import { type SavedCluster, savedCluster, withoutInspected } from './saved-cluster.ts';
 import { describeCutSegment, describeUnfinishedUploads, findUnsaved } from './saved-partitions.ts';
 import { inheritedSettings, type RestoredSettings, restoredSettings } from './saved-settings.ts';
@@ -69,6 +71,10 @@ export interface RestoreReport extends Losses {
   readonly generalProblems: readonly string[];
   /** Other times that the operator may have meant. */
   readonly advice: readonly string[];
+  /** Set if a deleted topic had the name of the selected one: says how to restore it. */
+  readonly earlierTopic?: string;
+  /** Set if the restored cluster grants access that was revoked after the requested time. */
+  readonly revokedAccess?: readonly string[];
 }
 
 interface ClusterDependencies extends RestoreDependencies, DelayedRecordsFormat {
@@ -91,6 +97,10 @@ export async function restoreCluster(
   const reader = new ObjectReader(dependencies.store, dependencies.clock, contents);
   const transactionsMs = await commonTime(reader, contents);
   const outdated = await describeOutdatedMetadata(reader, contents);
+  const selected = metadata.topics.get(selection.topic ?? '');
+  const earlierTopic = selected && (await describeEarlierTopic(dependencies.store, contents.metadataObjects, selected));
+  // A copy of topics brings no users or ACLs.
+  const revokedAccess = selection.isAtRest ? [] : await findRevokedAccess(dependencies.store, contents);
   const wanted = { directory: target.topicsDirectory, transactionsSinceMs: transactionsMs - lateMarkersMs };
   const restored = await restoreRecords(contents, wanted, dependencies, reader);
   const missing = await finishRecords(contents, restored);
@@ -189,6 +199,8 @@ export async function restoreCluster(
     ],
     generalProblems,
     advice,
+    ...(earlierTopic !== undefined && { earlierTopic }),
+    ...(revokedAccess.length > 0 && { revokedAccess }),
     droppedSettings: droppedSettings(metadata, target),
   };
 }

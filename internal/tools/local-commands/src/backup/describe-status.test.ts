@@ -1,5 +1,6 @@
+import { CliError } from '@streambus/cli';
 import { expect, it } from 'vitest';
-import { type BrokerBackupStatus, formatBrokers, formatStatus, whyNotSaved } from './describe-status.ts';
+import { type BrokerBackupStatus, formatBrokers, formatStatus, readBrokers, whyNotSaved } from './describe-status.ts';
 
 const works: BrokerBackupStatus = { broker: 0, location: 'file:/backup', lagMs: 0, problem: null, since: null };
 const other = (changes: Partial<BrokerBackupStatus>): BrokerBackupStatus => ({ ...works, broker: 1, ...changes });
@@ -47,4 +48,17 @@ it('prints a row for each broker, with its state, lag and location', () => {
     ['1', 'fails', '?', 'file:/backup'],
     ['2', 'no backup', '?'],
   ]);
+});
+
+it.each([
+  ['draining', 1, []],
+  ['draining', 2, [{ problem: 'no response' }]],
+  ['draining', -1, [{ problem: 'no response' }]],
+  ['active', 1, [{ problem: 'no response' }]],
+])('reports the unreachable broker 2 that is %s, with the controller %i, as %j', async (status, controllerId, rows) => {
+  const call = async (target: unknown): Promise<unknown> => {
+    if (target === 'any') return { controllerId, brokers: [{ brokerId: 2, status, leaderCount: 0 }] };
+    throw new CliError('CLI_FAILED', 'no response', { cause: new AggregateError([]) });
+  };
+  expect(await readBrokers({ user: undefined, call } as Parameters<typeof readBrokers>[0])).toMatchObject(rows);
 });

@@ -9,7 +9,9 @@ import {
   describeHiddenReplicas,
   formatDuration,
   formatTable,
+  isUnreachableAndDrained,
   readConnection,
+  readKnownBrokers,
   runningBrokers,
 } from '@streambus/cli';
 import { partitionName, readMetadata } from '@streambus/client/admin';
@@ -49,23 +51,31 @@ export async function describeStatus(options: ConnectionOptions, context: CliCon
 export async function readStatus(connection: ClientConnection, clock: Clock): Promise<ClusterBackupStatus> {
   const transport = createTransport(connection, 'cannot describe the backup');
   const askedMs = clock.wallTimeMs();
-  const brokers = await Promise.all(
-    (await runningBrokers(transport)).map(async (broker) => {
-      try {
-        const { location, lagMs, problem, sinceMs } = await transport.call({ broker }, describeBackup, {});
-        return { broker, location, lagMs, problem, since: sinceMs < 0 ? null : new Date(sinceMs).toISOString() };
-      } catch (thrown) {
-        if (!(thrown instanceof CliError)) throw thrown;
-        return { broker, location: null, lagMs: null, problem: thrown.message, since: null };
-      }
-    }),
-  );
+  const brokers = await readBrokers(transport);
   const { partitions } = await readMetadata(transport);
   // A leader that has become fenced since the brokers were listed was not asked.
   const requested = new Set(brokers.map(({ broker }) => broker));
   const leaderless = partitions.filter(({ leader }) => !requested.has(leader)).map(partitionName);
   const hidden = await describeHiddenReplicas(transport, ({ brokerId }) => !requested.has(brokerId));
   return { askedMs, brokers, leaderless, hidden };
+}
+
+/** Omits an unreachable broker that has nothing to save: it is drained, and is not the controller, which saves the metadata. */
+export async function readBrokers(transport: ReturnType<typeof createTransport>): Promise<BrokerBackupStatus[]> {
+  const read = async (broker: number): Promise<BrokerBackupStatus[]> => {
+    try {
+      const { location, lagMs, problem, sinceMs } = await transport.call({ broker }, describeBackup, {});
+      return [{ broker, location, lagMs, problem, since: sinceMs < 0 ? null : new Date(sinceMs).toISOString() }];
+    } catch (thrown) {
+      if (!(thrown instanceof CliError)) throw thrown;
+      if (await isUnreachableAndDrained(transport, broker, thrown)) {
+        const controller = (await readKnownBrokers(transport))?.controllerId ?? -1;
+        if (controller >= 0 && controller !== broker) return [];
+      }
+      return [{ broker, location: null, lagMs: null, problem: thrown.message, since: null }];
+    }
+  };
+  return (await Promise.all((await runningBrokers(transport)).map(read))).flat();
 }
 
 /** Whether a broker is still checking its location or opening logs, and no upload has failed. */

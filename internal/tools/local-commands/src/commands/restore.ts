@@ -7,6 +7,7 @@ import {
   type ResultOptions,
   readConnection,
   readTime,
+  warn,
 } from '@streambus/cli';
 import { idFromOutside, nodeZero } from '@streambus/metadata';
 import { type ObjectStore, openObjectStore } from '@streambus/object-store';
@@ -15,7 +16,7 @@ import type { Command } from 'commander';
 import type { LocalContext } from '../base/context.ts';
 import { keepOwner } from '../base/keep-owner.ts';
 import { type CopySelection, copyFromBackup } from '../restore/copy-from-backup.ts';
-import { describeCopy, describeLosses, describeRestore } from '../restore/describe-restore.ts';
+import { describeCopy, describeFailure, describeRestore } from '../restore/describe-restore.ts';
 import { restoreDirectory } from '../restore/restore-directory.ts';
 import { kindsOfDirectory } from '../restore/restored-kinds.ts';
 
@@ -31,6 +32,7 @@ For a deleted queue, --jobs adds its unfinished jobs to a new or existing queue.
 If the backup lacks something, or was more than backup.max.delay.ms behind at
 --until, the command says so and exits with 1, unless --accept-loss is given. A
 data directory is usable even then; topics are copied only with --accept-loss.
+It also exits with 1 if a data directory grants access that was revoked later.
 
 The location is that of backup.location. Credentials come from the environment
 or ~/.aws/credentials.
@@ -123,9 +125,10 @@ async function run(options: RestoreOptions, context: LocalContext): Promise<void
       { ...withTimes(report), dataDir, kinds: kindsOfDirectory(report) },
       describeRestore(report, dataDir, nodeId),
     );
-    if (report.problems.length === 0 || options.acceptLoss === true) return;
-    const advice = `${dataDir} has everything else and can be started. --accept-loss makes this a success`;
-    throw new CliError('CLI_FAILED', `the backup is incomplete: ${describeLosses(report)}. ${advice}`);
+    const failure = describeFailure(report);
+    if (failure === undefined || options.acceptLoss === true) return;
+    const advice = `${dataDir} has everything else and can be started, without a second restore. In a script, --accept-loss makes this a success`;
+    throw new CliError('CLI_FAILED', `${failure}. ${advice}`);
   } finally {
     await store.close();
   }
@@ -157,9 +160,11 @@ async function copy(
     { ...withTimes(report), ...result },
     describeCopy(report, result, options.jobs ? 'unfinished jobs' : 'records'),
   );
-  if (report.problems.length === 0 || selection.acceptLoss) return;
-  const advice = 'Nothing was copied. --accept-loss copies everything else';
-  throw new CliError('CLI_FAILED', `the backup is incomplete: ${describeLosses(report)}. ${advice}`);
+  if (report.earlierTopic !== undefined)
+    warn(context, `this is the ${selection.topic} that was created again; ${report.earlierTopic}`, 'SB_EARLIER_TOPIC');
+  const failure = describeFailure(report);
+  if (failure === undefined || selection.acceptLoss) return;
+  throw new CliError('CLI_FAILED', `${failure}. Nothing was copied. --accept-loss copies everything else`);
 }
 
 function withTimes(report: RestoreReport): object {

@@ -3,7 +3,7 @@ import { CliError, type ClientConnection } from '@streambus/cli';
 import { requestProducerId } from '@streambus/client/tools';
 import { listPending } from '@streambus/delays';
 import { createCompression, delaysTopicName, isInternalTopic, schemasTopicName } from '@streambus/kafka';
-import type { Topic } from '@streambus/metadata';
+import { isProtected } from '@streambus/metadata/internal';
 import type { ObjectStore } from '@streambus/object-store';
 import { assert, createLimiter, rethrowProgrammingError, toError } from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
@@ -13,7 +13,7 @@ import { advanceGroups } from './advance-groups.ts';
 import { type ClusterAccess, type Clusters, openSaved, openTarget } from './cluster-access.ts';
 import { findForeignIds, readSchemas, requireSameSchemas } from './compare-schemas.ts';
 import { type GroupPositions, readGroups, writeGroup } from './copy-groups.ts';
-import { copyJobs } from './copy-jobs.ts';
+import { copyJobs, type SavedQueue } from './copy-jobs.ts';
 import { type CopiedPartition, copyPartition } from './copy-records.ts';
 import { NewTopic } from './new-topic.ts';
 import { planQueue, planTopic, type TopicPlan } from './plan-topic.ts';
@@ -118,10 +118,10 @@ export async function copyFromBackup(
     // A copy of `_schemas` brings the schemas of all other topics.
     const ids = topics.includes(schemasTopicName) ? [] : await findForeignIds(plans, saved.schemas, clusters);
     if (!selection.acceptLoss) requireSameSchemas(ids);
-    const { copied, lackingOfQueue, note } =
+    const { copied, lackingOfQueue, notes } =
       queue === undefined
         ? await copyWithGroups(plans, saved, report, clusters)
-        : await copyQueue(plans, queue, clusters);
+        : await copyQueue(plans, { ...queue, earlierTopic: report.earlierTopic }, clusters);
     const schemaIds = ids.map(({ id, topic }) => `id ${id} in ${topic}`);
     const isWholeCluster = selection.topic === undefined;
     const { problems } = report;
@@ -135,8 +135,13 @@ export async function copyFromBackup(
       isWholeCluster,
       target,
     });
-    const notes = kinds.filter(({ kind }) => kind !== 'records').flatMap(describeKind);
-    return { report, copied, kinds, notes: notes.concat(note ?? []) };
+    const lacking = kinds.filter(({ kind }) => kind !== 'records').flatMap(describeKind);
+    return {
+      report,
+      copied,
+      kinds,
+      notes: [...lacking, ...notes, ...plans.filter(({ name }) => !existing.has(name)).flatMap(describeProtectedCopy)],
+    };
   } catch (thrown) {
     if (signal.aborted && thrown === signal.reason) throw new CliError('CLI_FAILED', 'interrupted; nothing was copied');
     throw thrown;
@@ -173,16 +178,15 @@ function requireNew(existing: ReadonlySet<string>, names: readonly (string | und
   );
 }
 
-interface Outcome extends Pick<Copy, 'copied'> {
+interface Outcome extends Pick<Copy, 'copied' | 'notes'> {
   readonly lackingOfQueue?: readonly string[];
-  readonly note?: string | undefined;
 }
 
-async function copyQueue([plan]: readonly TopicPlan[], queue: Topic, clusters: Clusters): Promise<Outcome> {
+async function copyQueue([plan]: readonly TopicPlan[], queue: SavedQueue, clusters: Clusters): Promise<Outcome> {
   assert(plan !== undefined, 'the selected queue has a plan');
-  const { jobs: records, lacking } = await copyJobs(plan, queue, clusters);
+  const { jobs: records, lacking, notes } = await copyJobs(plan, queue, clusters);
   const copied = { topic: plan.topic, name: plan.name, records, groups: [], activeGroups: [], warnings: [] };
-  return { copied: [copied], lackingOfQueue: lacking };
+  return { copied: [copied], lackingOfQueue: lacking, notes };
 }
 
 async function copyWithGroups(
@@ -193,14 +197,14 @@ async function copyWithGroups(
 ): Promise<Outcome> {
   const saved = await readGroups(clusters.source);
   // An earlier state is restored to go back in time, and the groups go with it.
-  if (topic === undefined || !isLastState) return { copied: await copyTopics(plans, saved, clusters) };
+  if (topic === undefined || !isLastState) return { copied: await copyTopics(plans, saved, clusters), notes: [] };
   const { groups, note } = await advanceGroups(
     saved,
     { ...report, topic, allTopics },
     clusters.target,
     clusters.signal,
   );
-  return { copied: await copyTopics(plans, groups, clusters), note };
+  return { copied: await copyTopics(plans, groups, clusters), notes: note === undefined ? [] : [note] };
 }
 
 async function copyTopics(
@@ -238,6 +242,11 @@ async function copyTopics(
     }
   }
   return copied;
+}
+
+function describeProtectedCopy({ topic, name, initial, final }: TopicPlan): readonly string[] {
+  const settings = new Map(Object.entries({ ...initial, ...final }).map(([key, value]) => [key, value ?? '']));
+  return name !== topic && isProtected(settings) ? [`${name} is protected from deletion, as ${topic} was`] : [];
 }
 
 function describeExpiry({ name, retention }: TopicPlan, partitions: readonly CopiedPartition[]): readonly string[] {

@@ -1,5 +1,7 @@
+import type { RestoreReport } from '@streambus/backup';
 import { CliError } from '@streambus/cli';
 import {
+  ClientError,
   createTopics,
   describeQueue,
   kafkaErrorOf,
@@ -13,31 +15,45 @@ import { encodeRecordBatch, type KafkaRecord } from '@streambus/kafka';
 import { isQueue, type Topic } from '@streambus/metadata';
 import { rethrowProgrammingError, toError } from '@streambus/runtime';
 import type { ClusterAccess, Clusters } from './cluster-access.ts';
+import { CopyMarker } from './copy-marker.ts';
 import { produce, sizeOf } from './copy-records.ts';
 import type { TopicPlan } from './plan-topic.ts';
-import { readSavedJobs, type SavedJobs } from './saved-jobs.ts';
+import { hasKey, readSavedJobs, type SavedJobs } from './saved-jobs.ts';
+
+export interface SavedQueue extends Topic {
+  readonly earlierTopic: RestoreReport['earlierTopic'];
+}
 
 export interface CopiedJobs {
   /** Including those that the queue has dropped, because it has an unfinished job with their id. */
   readonly jobs: number;
   /** What the queue lacks of the saved one, as sentences. */
   readonly lacking: readonly string[];
+  readonly notes: readonly string[];
 }
 
 /**
- * Adds the unfinished jobs of a saved queue to a queue of the target cluster, as a producer would. The clients of a
- * deleted queue create it again at once, so it may exist, and have new jobs and running workers.
+ * Adds the unfinished jobs of a saved queue to a queue of the target cluster, as a producer would. The producers of a
+ * deleted queue create it again, so it may exist, and have new jobs and running workers.
  *
  * @throws CliError, ClientError
  */
-export async function copyJobs(plan: TopicPlan, saved: Topic, clusters: Clusters): Promise<CopiedJobs> {
+export async function copyJobs(plan: TopicPlan, saved: SavedQueue, clusters: Clusters): Promise<CopiedJobs> {
   const { source, target, signal } = clusters;
   const { name, initial: config } = plan;
   if (!isQueue(saved.configs)) throw new CliError('CLI_FAILED', `${saved.name} is not a queue; leave out --jobs`);
   const jobs = await readSavedJobs(saved.name, source, signal);
-  const obstacle = await findObstacle(await findOrCreate(plan, target), saved, jobs, target);
+  const queue = await findOrCreate(plan, target);
+  if (queue?.id === saved.topicId && saved.earlierTopic !== undefined)
+    throw new CliError(
+      'CLI_FAILED',
+      `no job was added, because this is the ${name} that is running; ${saved.earlierTopic}`,
+    );
+  const obstacle = await findObstacle(queue, saved, jobs, target);
   if (obstacle !== undefined)
     throw new CliError('CLI_FAILED', `${name} ${obstacle}. No job was added; --as names another queue`);
+  const marker = new CopyMarker(saved.topicId, name, target);
+  await marker.requireAbsent();
   const present = await target.admin.config({ topic: name });
   const settings = Object.entries(config).flatMap(([key, value]) =>
     present.get(key)?.value === value ? [] : `--config ${key}=${value}`,
@@ -48,7 +64,12 @@ export async function copyJobs(plan: TopicPlan, saved: Topic, clusters: Clusters
     settings.length > 0 &&
       `${name} has kept its settings; for the saved ones, run "streambus topics alter ${name} ${settings.join(' ')}"`,
   ];
-  return { jobs: await addJobs(plan, jobs, clusters), lacking: lacking.filter((line) => line !== false) };
+  const isOvertaken =
+    jobs.partitions.some((some) => some.some(hasKey)) &&
+    (await target.admin.offsets(name, 'latest')).some(({ offset }) => offset > 0);
+  const added = await addJobs(plan, jobs, marker, clusters);
+  const notes = isOvertaken ? [`restored jobs run after any newer jobs of their keys that ${name} has received`] : [];
+  return { jobs: added, lacking: lacking.filter((line) => line !== false), notes: notes.concat(marker.note ?? []) };
 }
 
 async function findOrCreate({ name, partitions, replicas, initial }: TopicPlan, { link }: ClusterAccess) {
@@ -88,9 +109,13 @@ async function findObstacle(
 async function addJobs(
   plan: TopicPlan,
   { partitions }: SavedJobs,
+  marker: CopyMarker,
   { target, signal, clock }: Clusters,
 ): Promise<number> {
+  if (partitions.every(({ length }) => length === 0)) return 0;
   const producer = await requestProducerId(target.link);
+  signal.throwIfAborted();
+  await marker.write('started');
   let added = 0;
   try {
     for (const [partition, jobs] of partitions.entries()) {
@@ -104,11 +129,13 @@ async function addJobs(
         added += records.length;
       }
     }
+    await marker.write('finished');
     return added;
   } catch (thrown) {
     rethrowProgrammingError(thrown);
+    if (added === 0 && thrown instanceof ClientError && thrown.outcome !== 'unknown') await marker.write('refused');
     const why = signal.aborted ? 'interrupted' : toError(thrown).message;
-    const message = `cannot copy the jobs of ${plan.topic}: ${why}; at least ${added} were added to ${plan.name}, and another attempt adds them again unless they have an id and are unfinished`;
+    const message = `cannot copy the jobs of ${plan.topic}: ${why}; at least ${added} were added to ${plan.name}, and another attempt would add them again unless they have an id and are unfinished`;
     throw new CliError('CLI_FAILED', message);
   }
 }

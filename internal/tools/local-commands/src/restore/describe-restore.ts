@@ -16,7 +16,7 @@ const requestOverheadBytes = 2 ** 20;
 export function describeRestore(report: RestoreReport, dataDir: string, nodeId: number): string {
   const { topics, partitions, clusterId, replicas, settings } = report;
   const counted = `${topics === 1 ? '1 topic' : `${topics} topics`} with ${countedPartitions(partitions)}`;
-  const lines = [...faultsOf(report)];
+  const lines = [...faultsOf(report), ...(report.revokedAccess ?? [])];
   if (!settings.areKnown) {
     lines.push('the backup does not say with which settings its brokers were started; give the new brokers the same');
   }
@@ -84,10 +84,20 @@ export function describeCopy(report: RestoreReport, { copied, notes }: Omit<Copy
   ]);
 }
 
-/** The first problems, for an error message. */
-export function describeLosses({ problems }: RestoreReport): string {
-  const others = problems.length - maxNamed;
-  return `${problems.slice(0, maxNamed).join('; ')}${others > 0 ? `; and ${others} more` : ''}`;
+/** Why a restore fails without `--accept-loss`; undefined if it succeeds. */
+export function describeFailure({ problems, revokedAccess }: RestoreReport): string | undefined {
+  const reasons: string[] = [];
+  if (problems.length > 0) reasons.push(`the backup is incomplete: ${nameFirst(problems)}`);
+  if (revokedAccess !== undefined)
+    reasons.push(
+      `access was revoked after --until, so revoke it again before clients connect: ${nameFirst(revokedAccess)}`,
+    );
+  return reasons.join('; also, ') || undefined;
+}
+
+function nameFirst(sentences: readonly string[]): string {
+  const others = sentences.length - maxNamed;
+  return `${sentences.slice(0, maxNamed).join('; ')}${others > 0 ? `; and ${others} more` : ''}`;
 }
 
 function resultOf(report: RestoreReport): string {

@@ -84,9 +84,12 @@ async function makeRoom(disk: Disk, dataDir: string, unfinished: string): Promis
       .map((name) => `${unfinishedRestoreName}/${name}`),
   ];
   if (foreign !== undefined) {
+    const hint = others.includes(identityName)
+      ? '. If a restore wrote it, that has finished, even if it reported losses: start the broker'
+      : '';
     throw new CliError(
       'CLI_FAILED',
-      `${dataDir} is not empty: it contains ${foreign}; restore into a new directory, or remove its files first`,
+      `${dataDir} is not empty: it contains ${foreign}; restore into a new directory, or remove its files first${hint}`,
     );
   }
   if (hasUnfinished) await requireUnused(disk, dataDir, unfinished);

@@ -1,13 +1,15 @@
 import { CliError } from '@streambus/cli';
 import { callQueue, describeQueue, findQueue, withRetries } from '@streambus/client/admin';
 import { type JobState, jobHeaders, jobLeaseHeader, jobStates, type KafkaRecord } from '@streambus/kafka';
+import { readDueTime } from '@streambus/kafka/broker';
+import { memoryLimitBytes } from '@streambus/runtime/node';
 import type { ClusterAccess } from './cluster-access.ts';
 
 type ListedJob = Awaited<ReturnType<typeof callQueue>>['jobs'][number];
 
 /** The jobs of a saved queue. */
 export interface SavedJobs {
-  /** By partition, the records that add the unfinished jobs again, in the order in which those are due. */
+  /** By partition, the records that add the unfinished jobs again, in the order in which those should run. */
   readonly partitions: readonly (readonly KafkaRecord[])[];
   readonly failed: number;
   /** The completed jobs that were kept. */
@@ -18,6 +20,9 @@ export interface SavedJobs {
 /** Jobs are sorted in memory, so a queue beyond one of these limits is refused. */
 const maxJobs = 1_000_000;
 const maxBytes = 2 ** 30;
+/** Approximate memory use of the command with its broker, and of a job besides its data. */
+const baseBytes = 2 ** 27;
+const jobOverheadBytes = 1000;
 const pageJobs = 1000;
 
 /** Leases and delays end while the jobs are listed. A job then moves only to a later one of these states, or fails. */
@@ -36,10 +41,7 @@ export async function readSavedJobs(name: string, { link }: ClusterAccess, signa
   const what = `read the saved queue ${name}`;
   const describe = () => withRetries(link, what, (transport) => describeQueue(transport, name));
   const { counts, bytes } = await describe();
-  if (counts.active + counts.delayed + counts.waiting > maxJobs || bytes > maxBytes) {
-    const message = `${name} has more than ${maxJobs} unfinished jobs or ${maxBytes} bytes, which is too much for --jobs; restore with --data-dir, start that broker, and mirror the queue from it`;
-    throw new CliError('CLI_FAILED', message);
-  }
+  requireCapacity(name, counts.active + counts.delayed + counts.waiting, bytes, memoryLimitBytes());
   const partitions: KafkaRecord[][] = [];
   for (const partition of (await withRetries(link, what, (transport) => findQueue(transport, name))).partitions) {
     const byOrigin = new Map<number, KafkaRecord>();
@@ -54,20 +56,54 @@ export async function readSavedJobs(name: string, { link }: ClusterAccess, signa
         fromOffset = nextOffset;
       }
     }
-    partitions.push(
-      [...byOrigin.values()].sort((one, other) => one.timestamp - other.timestamp || one.offset - other.offset),
-    );
+    partitions.push(sortJobs([...byOrigin.values()]));
   }
   const after = await describe();
   return { partitions, failed: after.counts.failed, completed: after.keptJobs ?? 0, isPaused: after.isPaused };
 }
 
+/** @throws CliError if the jobs do not fit in memory */
+export function requireCapacity(name: string, jobs: number, bytes: number, memoryBytes: number): void {
+  if (jobs > maxJobs || bytes > maxBytes) {
+    const message = `${name} has more than ${maxJobs} unfinished jobs or ${maxBytes} bytes, which is too much for --jobs; restore with --data-dir, start that broker, and mirror the queue from it`;
+    throw new CliError('CLI_FAILED', message);
+  }
+  const neededBytes = baseBytes + bytes + jobs * jobOverheadBytes;
+  if (neededBytes <= memoryBytes) return;
+  const message = `the ${jobs} jobs of ${name} need more than ${Math.floor(neededBytes / 2 ** 20)} MiB of memory, and this process may use ${Math.floor(memoryBytes / 2 ** 20)} MiB; raise its limit. No job was added`;
+  throw new CliError('CLI_FAILED', message);
+}
+
+export function hasKey({ headers }: Pick<ListedJob, 'headers'>): boolean {
+  return headers.some(({ key }) => key === jobHeaders.key);
+}
+
+/** Sorts by due time. A retry changes that, so jobs with keys keep their stored order among themselves. */
+function sortJobs(jobs: readonly KafkaRecord[]): KafkaRecord[] {
+  const keyed = jobs.filter(hasKey).sort((one, other) => other.offset - one.offset);
+  return jobs
+    .toSorted((one, other) => one.timestamp - other.timestamp || one.offset - other.offset)
+    .map((job) => (hasKey(job) ? (keyed.pop() ?? job) : job));
+}
+
+/** Whether the later jobs of its key wait for a delayed job. They do during a backoff, but not during its own delay. */
+function blocksKey(job: ListedJob): boolean {
+  const { headers, addedMs, timeMs } = job;
+  const concurrency = headers.findLast(({ key }) => key === jobHeaders.keyConcurrency)?.value;
+  if (!hasKey(job) || (concurrency && Number(Buffer.from(concurrency).toString()) > 1)) return false;
+  const due = readDueTime(headers, addedMs, Number.POSITIVE_INFINITY);
+  return !(due !== undefined && 'dueMs' in due && due.dueMs === timeMs);
+}
+
 /** The record's timestamp is the job's due time. Its bytes are copied, because they outlive the response. */
-function toRecord({ origin, timeMs, key, value, headers }: ListedJob, state: JobState): KafkaRecord {
+function toRecord(job: ListedJob, state: JobState): KafkaRecord {
+  const { origin, timeMs, key, value, headers } = job;
   const copy = (bytes: Uint8Array | null) => bytes && Buffer.from(bytes);
   const kept = headers.flatMap((header) =>
     droppedHeaders.includes(header.key) ? [] : { key: header.key, value: copy(header.value) },
   );
-  if (state === 'delayed') kept.push({ key: jobHeaders.deliverAt, value: Buffer.from(String(timeMs)) });
+  // A new job cannot be in a backoff, and with a delay it would be overtaken.
+  if (state === 'delayed' && !blocksKey(job))
+    kept.push({ key: jobHeaders.deliverAt, value: Buffer.from(String(timeMs)) });
   return { offset: origin, timestamp: timeMs, key: copy(key), value: copy(value), headers: kept };
 }

@@ -1,6 +1,7 @@
+import { describeRule, type Rule } from '@streambus/backup';
 import type { QuotaEntity } from '@streambus/client';
 import type { Pending } from '@streambus/delays';
-import { type AccessRule, isQueue, type MetadataState } from '@streambus/metadata';
+import { isQueue, type MetadataState } from '@streambus/metadata';
 import { fallbackTo } from '@streambus/runtime';
 import { inventory, type MirroredKind } from '@streambus/service/inventory';
 import type { ClusterAccess } from './cluster-access.ts';
@@ -113,9 +114,6 @@ async function findGroupSettings({ metadata, copied, isWholeCluster, target }: F
   return items;
 }
 
-type Rule = Pick<AccessRule, 'host' | 'pattern' | 'principal' | 'resourceName'> &
-  Readonly<Record<'operation' | 'permission' | 'resourceType', string>>;
-
 /** A topic's ACL is present if the target has the same one for the new name, under any pattern. */
 async function findAcls({ metadata, plans, isWholeCluster, target }: FinishedCopy): Promise<string[]> {
   const saved = [...metadata.accessRules.values()];
@@ -140,9 +138,4 @@ async function findAcls({ metadata, plans, isWholeCluster, target }: FinishedCop
 function coversTopic({ resourceType, pattern, resourceName }: Rule, topic: string): boolean {
   if (resourceType !== 'topic') return false;
   return pattern === 'prefixed' ? topic.startsWith(resourceName) : resourceName === topic || resourceName === '*';
-}
-
-function describeRule({ permission, principal, host, operation, resourceType, pattern, resourceName }: Rule): string {
-  const from = host === '*' ? '' : ` from ${host}`;
-  return `${permission} ${principal}${from} ${operation} on ${resourceType}${pattern === 'prefixed' ? ' prefix' : ''} ${resourceName}`;
 }

@@ -112,7 +112,11 @@ export class BackupOperator {
     const member = spare.cluster.member(1);
     const line = `restore --from ${this.#location} --data-dir /data --node-id ${spare.nodeIdOf(1)} --json ${options}`;
     const restored = await streambus(program, line, member.disk.portOf(process));
-    const isComplete = restored.exitCode === 0;
+    // The administrator deletes ACLs meanwhile. One that comes back fails the command, but is not a loss.
+    const { problems, revokedAccess } = JSON.parse(restored.stdout || '{}') as Partial<
+      Record<'problems' | 'revokedAccess', string[]>
+    >;
+    const isComplete = restored.exitCode === 0 || (revokedAccess !== undefined && problems?.length === 0);
     stage.count(isComplete ? 'restores complete' : 'restores refused');
     // With losses it fails, and leaves a usable directory.
     if (restored.stdout === '') return restored;
@@ -124,7 +128,7 @@ export class BackupOperator {
     // A store that hides the newest objects looks like an older backup, whose time the command reports.
     await checkRestored(program, spare, { ...report, isComplete, restoredMs, savedUs: isMisled ? 0 : savedUs });
     member.kill('none');
-    return restored;
+    return isComplete ? { ...restored, exitCode: 0 } : restored;
   }
 
   /** Flips a bit in the store. The commands may fail then, but not succeed with less. */
