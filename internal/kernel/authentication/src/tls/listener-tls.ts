@@ -3,6 +3,7 @@ import { type Closers, type Connection, inputError, type TlsServer } from '@stre
 import { anonymous, parsePrincipalMapping } from '@streambus/security';
 import type { IdentifiedConnection } from '@streambus/server';
 import { type BrokerConfig, type BrokerPorts, type ClientListener, tlsOfListener } from '@streambus/settings';
+import { TrustedConnections } from './trusted-connections.ts';
 import { type CertificatePorts, watchCertificate } from './watched-certificate.ts';
 
 export type ListenerTlsPorts = CertificatePorts & Pick<BrokerPorts, 'createTlsServer'>;
@@ -14,7 +15,7 @@ export type ListenerTlsPorts = CertificatePorts & Pick<BrokerPorts, 'createTlsSe
  */
 export async function openListenerTls(
   config: BrokerConfig,
-  listener: ClientListener,
+  listener: Pick<ClientListener, 'name' | 'protocol'>,
   ports: ListenerTlsPorts,
   closers: Closers,
 ): Promise<((connection: Connection) => Promise<IdentifiedConnection>) | undefined> {
@@ -23,7 +24,12 @@ export async function openListenerTls(
   const { createTlsServer } = ports;
   if (createTlsServer === undefined) throw inputError(new RangeError(`listener ${listener.name} has no TLS`));
   let server: TlsServer | undefined;
-  const credentials = await watchCertificate(listener.name, tls, ports, closers, (next) => server?.renew(next));
+  const trusted = new TrustedConnections(ports.logger.child({ listener: listener.name }));
+  const credentials = await watchCertificate(listener.name, tls, ports, closers, (next) => {
+    server?.renew(next);
+    trusted.trust(next.authorities);
+  });
+  trusted.trust(credentials.authorities);
   server = createTlsServer({
     credentials,
     clientCertificates: tls.clientAuth,
@@ -31,14 +37,20 @@ export async function openListenerTls(
     handshakeTimeoutMs: config.loginTimeoutMs,
     maxHandshakes: config.loginMaxConnections,
   });
-  return secureWith(server, tls.config.sslPrincipalMappingRules);
+  return secureWith(server, trusted, tls.config.sslPrincipalMappingRules);
 }
 
-function secureWith(server: TlsServer, rules: string): (connection: Connection) => Promise<IdentifiedConnection> {
+function secureWith(
+  server: TlsServer,
+  trusted: TrustedConnections,
+  rules: string,
+): (connection: Connection) => Promise<IdentifiedConnection> {
   const principalOf = parsePrincipalMapping(rules);
   return async (accepted) => {
+    const track = trusted.beginHandshake();
     const { connection, certificate } = await server.secure(accepted);
     if (certificate === undefined) return { connection, principal: anonymous };
+    track(connection, certificate);
     const subject = subjectOf(certificate);
     const principal = principalOf?.(subject);
     if (principal !== undefined) return { connection, principal };
