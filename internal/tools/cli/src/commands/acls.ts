@@ -35,7 +35,7 @@ import { warnOrRefuse } from '../options/strict.ts';
 import { type ConfirmOption, confirm } from '../output/confirm.ts';
 import { printResult, type ResultOptions } from '../output/result.ts';
 import { advise, warn } from '../output/warning.ts';
-import { warnOfBroaderGrants, warnOfPausedSchedules } from './acls/consequences.ts';
+import { confirmLiftedDenials, warnOfBroaderGrants, warnOfPausedSchedules } from './acls/consequences.ts';
 import { formatRules } from './acls/format-rules.ts';
 import { defineExport, defineImport } from './acls/transfer.ts';
 import { formatUndo } from './acls/undo.ts';
@@ -171,6 +171,10 @@ function defineRemove(command: Command, context: CliContext): void {
     // A failed or repeated request does not report all that it has removed. A user may be denied the listing, though.
     const matches = await (isUnnamed ? findMatches() : findMatches().catch(fallbackTo([])));
     if (isUnnamed) await confirmUnnamed(matches, options, context);
+    const isWholeUser = filters.some(
+      ({ principal, resourceName, permission }) => principal && !resourceName && !permission,
+    );
+    if (isWholeUser && !options.yes) await confirmLiftedDenials(context, transport, options, matches);
     const printUndo = (rules: readonly AccessRule[], preface = ''): void => {
       // The address is spelled out, because the commands may be run in another environment.
       const bootstrap = connection.bootstrapBrokers.join(',');

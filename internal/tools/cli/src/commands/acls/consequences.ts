@@ -6,8 +6,33 @@ import type { CliContext } from '../../base/context.ts';
 import { inOrder } from '../../client/access-rules.ts';
 import { noteOnSchedules } from '../../client/schedule-owners.ts';
 import type { CommandTransport } from '../../client/transport.ts';
+import { type StrictOption, warnOrRefuse } from '../../options/strict.ts';
+import { confirm } from '../../output/confirm.ts';
 import { warn } from '../../output/warning.ts';
 import { formatRules } from './format-rules.ts';
+
+/**
+ * Removing all ACLs of a user usually means to end its access, but it also lifts the denials that limit the grants to all
+ * users. A script may mean exactly that.
+ *
+ * @throws CliError if a person declines, or with `--strict`
+ */
+export async function confirmLiftedDenials(
+  context: CliContext,
+  transport: CommandTransport,
+  options: StrictOption,
+  matches: readonly AccessRule[],
+): Promise<void> {
+  const denials = matches.filter(({ permission, principal }) => permission === 'deny' && principal !== 'User:*');
+  if (denials.length === 0) return;
+  const grants = await describeAcls(transport, { principal: 'User:*', permission: 'allow' });
+  const lifted = denials.filter((denial) => grants.some((grant) => shareResource(denial, grant)));
+  if (lifted.length === 0) return;
+  context.stderr.write(formatRules(lifted));
+  const problem = 'without these denials, the user gets the access that ACLs allow all users';
+  if (context.stdin.isTTY === true) return confirm(context, `Remove them, although ${problem}?`, problem);
+  warnOrRefuse(context, options, `${problem}; --yes confirms that`, 'SB_ACL_ACCESS_WIDENED');
+}
 
 /** A removal matches names exactly, so a prefix, a wildcard or the operation `all` can still grant the same access. */
 export async function warnOfBroaderGrants(
@@ -20,8 +45,8 @@ export async function warnOfBroaderGrants(
   const gone = new Set(removed.map(accessRuleKey));
   const left: AccessRule[] = [];
   for (const { principal, operation, ...filter } of filters) {
-    if (principal === undefined || filter.pattern !== 'literal' || filter.permission === 'deny') continue;
-    const matching = { ...filter, pattern: 'matching', permission: 'allow' } as const;
+    if (principal === undefined || filter.pattern === 'prefixed' || filter.permission === 'deny') continue;
+    const matching = { ...filter, pattern: filter.pattern && 'matching', permission: 'allow' } as const;
     for (const rule of await describeAcls(transport, matching).catch(fallbackTo([]))) {
       const hasOperation = operation === undefined || rule.operation === operation || rule.operation === 'all';
       if (hasOperation && appliesTo(rule, principal) && !gone.has(accessRuleKey(rule))) left.push(rule);
@@ -60,6 +85,12 @@ export async function warnOfPausedSchedules(
 
 function appliesTo(rule: AccessRule, principal: string): boolean {
   return rule.principal === principal || (rule.principal === 'User:*' && principal !== '');
+}
+
+function shareResource(one: AccessRule, other: AccessRule): boolean {
+  return (
+    one.resourceType === other.resourceType && (covers(one, other.resourceName) || covers(other, one.resourceName))
+  );
 }
 
 function covers({ pattern, resourceName }: AccessRule, name: string): boolean {
