@@ -139,7 +139,8 @@ it('a survivor that was behind continues the backup, which still has the missing
   const at = (name: string): string => join(directory.path, name);
   mkdirSync(at('backup'));
   const location = `file:${at('backup')}`;
-  const settings = [...withPeers, '--backup-location', location, '--set', 'backup.max.delay.ms=1000'];
+  writeFileSync(at('backup.properties'), `backup.location=${location}\n`);
+  const settings = [...withPeers, '--config', at('backup.properties'), '--set', 'backup.max.delay.ms=1000'];
   await using machines = new AsyncDisposableStack();
   const start = async (id: number) => machines.use(await startMachine(id, at(`data-${id}`), 1, settings));
   const register = async (bootstrap: string, name: string): Promise<number> => {
@@ -157,16 +158,25 @@ it('a survivor that was behind continues the backup, which still has the missing
   await ask(second.bootstrap, ...'topics create orders --partitions 1 --replicas 3'.split(' '));
   await produceNumbers(second.bootstrap, 'orders', 0, 10);
   await register(second.bootstrap, 'Known');
+  writeFileSync(at('password'), 'a password that has leaked');
+  await ask(second.bootstrap, 'users', 'add', 'leaver', '--new-password-file', at('password'));
   await untilHealthy(1, '/health/cluster');
   await survivor.lose();
   await produceNumbers(second.bootstrap, 'orders', 10, 10);
+  await ask(second.bootstrap, 'users', 'remove', 'leaver', '--yes');
   const lostId = await register(second.bootstrap, 'Lost');
   await isSaved(second.bootstrap, 20);
+  await ask(second.bootstrap, ...'topics create late --replicas 2'.split(' '));
+  await vi.waitFor(
+    async () => expect((await recover(at('data-1'))).stdout).toMatch(/Only the backup has .*late/),
+    waitOptions,
+  );
   await Promise.all([second.lose(), third.lose()]);
   const lostMs = Date.now();
 
   expect(await recover(at('data-1'), '--accept-loss')).toMatchObject({ code: 0 });
   const { bootstrap } = await start(1);
+  expect(await ask(bootstrap, 'users', 'list')).toEqual([]);
   expect(await register(bootstrap, 'New')).toBeGreaterThan(lostId);
   await produceNumbers(bootstrap, 'orders', 100, 5);
   await isSaved(bootstrap, 15);

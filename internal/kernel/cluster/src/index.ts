@@ -21,7 +21,12 @@ export {
   unfinishedRestoreName,
 } from './data-directory/data-directory.ts';
 export { readFreeSpace } from './data-directory/free-space.ts';
-export { quorumIdOf, type RecoveredTopic, recoveredTopicsFileOf } from './data-directory/recoveries.ts';
+export {
+  quorumIdOf,
+  type RecoveredTopic,
+  recoveredTopicsFileOf,
+  rewoundDirectoryOf,
+} from './data-directory/recoveries.ts';
 export { listenerDifference, listenerNames } from './diagnostics/client-listeners.ts';
 export { WaitStatus } from './diagnostics/wait-status.ts';
 export type { Suspect } from './health/diagnosis.ts';

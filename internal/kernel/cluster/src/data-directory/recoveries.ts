@@ -37,6 +37,11 @@ export function recoveredTopicsFileOf(path: string, recoveryId: string): string 
   return `${path}/recovered-${recoveryId}.json`;
 }
 
+/** Exists once a start has read that file, and has an empty file for each group log that needs no more corrections. */
+export function rewoundDirectoryOf(path: string, recoveryId: string): string {
+  return `${raftDirectoryOf(path, [recoveryId])}/rewound`;
+}
+
 /** Whether a value is the id of a recovery. It becomes part of a path. */
 export function isRecoveryId(value: unknown): value is string {
   return typeof value === 'string' && /^[0-9a-f]{16}$/.test(value);

@@ -205,7 +205,7 @@ function describeRecovery({ nodeId, clusterId }: DirectoryIdentity, { id, addres
   const at = formatSocketAddress(address);
   return (
     `cluster ${clusterId} was recovered without broker ${nodeId} by "streambus cluster recover", according to broker ${id} at ${at}. ` +
-    `Keep this data directory: it may have records that the cluster lacks. To add the broker again, start it with an empty data.dir and --join ${at} instead of --peers; ` +
+    `Keep this data directory unless it is new: it may have records that the cluster lacks. To add the broker again, start it with an empty data.dir and --join ${at} instead of --peers; ` +
     `see ${manualPage('guides/lost-majority')}`
   );
 }

@@ -1,3 +1,4 @@
+import { compareBackup, type SavedMetadata } from './compare-backup.ts';
 /**
  * Makes the brokers of one stopped machine a cluster again, after a majority of the voters is lost for good.
  *
@@ -6,7 +7,7 @@
 
 import { BrokerError } from '@streambus/broker-api';
 import { encodeMetadataStatePieces } from '@streambus/codec';
-import { idForOutside } from '@streambus/metadata';
+import { idForOutside, type MetadataState } from '@streambus/metadata';
 import { foundCluster } from '@streambus/raft-node';
 import {
   type Clock,
@@ -47,6 +48,8 @@ export interface RecoveryDependencies {
     directory: { readonly path: string; readonly knowsReplicas: boolean; readonly mayLackTail: boolean },
     ports: Ports,
   ): Promise<(replica: Replica) => Promise<ReplicaFiles>>;
+  /** @param location - `backup.location` at the broker's last start, if it was recorded */
+  readBackup(clusterId: string, own: MetadataState, location: string | undefined): Promise<SavedMetadata | undefined>;
 }
 
 type Ports = Pick<RecoveryDependencies, 'clock' | 'disk' | 'random'>;
@@ -125,7 +128,7 @@ async function recoverLocked(
   dependencies: RecoveryDependencies,
 ): Promise<RecoveryResult> {
   const [first, ...further] = brokers;
-  const { clusterId, recoveries } = first.identity;
+  const { clusterId, recoveries, lastStart } = first.identity;
   const metadata = await readNewestMetadata(brokers, dependencies);
   if (metadata?.latest.brokers.has(first.brokerId) !== true) {
     const why = 'it was removed, or has never received the metadata; recover from another broker, or restore a backup';
@@ -144,9 +147,12 @@ async function recoverLocked(
     if (saved === undefined) return { outcome: 'not-needed', report };
     return { outcome: 'recovered-before', report: JSON.parse(new TextDecoder().decode(saved)) };
   }
-  if (!acceptsLoss) return { outcome: 'unchanged', report };
-  await foundQuorum(survivors, metadata, report, dependencies);
-  return { outcome: 'recovered', report };
+  const backup = await dependencies.readBackup(clusterId, metadata.latest, lastStart?.settings['backup.location']);
+  const known = { ...metadata, ...(backup && compareBackup(metadata, backup)) };
+  const compared = createRecoveryReport(clusterId, known, survivors);
+  if (!acceptsLoss) return { outcome: 'unchanged', report: compared };
+  await foundQuorum(survivors, known, compared, dependencies);
+  return { outcome: 'recovered', report: compared };
 }
 
 /** The event that has destroyed the other brokers may have damaged this one too. */

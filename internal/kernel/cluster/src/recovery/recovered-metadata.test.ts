@@ -3,10 +3,12 @@ import {
   type MetadataCommand,
   type MetadataState,
   metadataFeature,
+  metadataVersion,
   remoteStorageFromLevel,
   supportedFeatures,
 } from '@streambus/metadata';
 import { expect, it } from 'vitest';
+import { compareBackup } from './compare-backup.ts';
 import { assessPartition, recoveredMetadata, recoveredTopics, type Survivors } from './recovered-metadata.ts';
 
 const topicId = '12345678-1234-4234-8234-123456789012';
@@ -97,4 +99,52 @@ it('a partition ends where the replica that continues it ends, or at 0 without o
   ]);
   expect(topicsOf(endingAt(1, 7), endingAt(2, 9, 4))).toMatchObject([{ endOffsets: [7, 4] }]);
   expect(topicsOf(endingAt(1, null))).toMatchObject([{ endOffsets: [null, 0] }]);
+});
+
+/** A state at a version, in which the user `shop` has the password with this number. */
+function withPassword(state: MetadataState, version: number, password: number): MetadataState {
+  const key = new Uint8Array(32).fill(password);
+  const credential = {
+    mechanism: 'SCRAM-SHA-256',
+    iterations: 4096,
+    salt: key,
+    storedKey: key,
+    serverKey: key,
+  } as const;
+  return {
+    ...state,
+    version: metadataVersion(version),
+    scramCredentials: state.scramCredentials.set('shop', [credential]),
+  };
+}
+
+it.each([
+  ['a newer backup', 111, false, 2],
+  ['a backup from the successor of a deposed controller', 105, false, 2],
+  ['the survivor, if the backup is older', 99, false, 1],
+  ['the survivor, if it has changed it after the backup', 105, true, 3],
+])('a recovery takes a password from %s', (_, savedVersion, isChanged, password) => {
+  const committed = withPassword(stateAfter(), 100, 1);
+  const latest = isChanged ? withPassword(committed, 110, 3) : { ...committed, version: metadataVersion(110) };
+  const known = compareBackup({ committed, latest }, { state: withPassword(committed, savedVersion, 2), timeMs: 0 });
+  expect(recoveredMetadata(known, survivors).scramCredentials.get('shop')?.[0]?.storedKey[0]).toBe(password);
+});
+
+it('a newer backup shows the replicas that fell behind, and the topics that the survivor has missed', () => {
+  const own = stateAfter();
+  const state = stateAfter([
+    { kind: 'reportLostReplicas', ...incarnationOf(1), partitions: [{ name: 'orders', partition: 0, lacks: 'tail' }] },
+    {
+      kind: 'createTopic',
+      name: 'late',
+      topicId: topicId.replace('1', '2'),
+      configs: {},
+      placement: { kind: 'explicit', replicas: [[2]] },
+    },
+  ]);
+  const known = compareBackup({ committed: own, latest: own }, { state, timeMs: 0 });
+  expect(known.backup).toMatchObject({ isNewer: true, unknownTopics: ['late'] });
+  expect(Array.from(own.topics.values(), (topic) => assessPartition(known, survivors, topic, 0).condition)).toEqual([
+    'out-of-sync',
+  ]);
 });

@@ -30,6 +30,8 @@ export interface SurvivingMetadata {
   readonly committed: MetadataState;
   /** After all entries. The lost majority may have committed and acknowledged the others too. */
   readonly latest: MetadataState;
+  /** The backup's metadata, if that is newer. */
+  readonly saved?: MetadataState;
 }
 
 /** A broker whose data directory has survived. */
@@ -70,7 +72,7 @@ const isComplete = ({ isr, eligibleReplicas }: Partition, brokerId: number): boo
 
 /** Chooses the survivor that continues a partition, and determines what it has. */
 export function assessPartition(
-  { committed }: SurvivingMetadata,
+  { committed, saved }: SurvivingMetadata,
   survivors: Survivors,
   topic: Topic,
   index: number,
@@ -86,7 +88,11 @@ export function assessPartition(
   );
   const complete = intactFirst.find(({ brokerId }) => versions.every((version) => isComplete(version, brokerId)));
   if (complete !== undefined) {
-    const condition = problemOf(complete) ?? (complete.mayLackTail ? 'unsynced' : 'in-sync');
+    const later = saved?.topics.get(topic.name);
+    const partition = later?.topicId === topic.topicId ? later.partitions[index] : undefined;
+    const fellBehind = partition !== undefined && !isComplete(partition, complete.brokerId);
+    const condition =
+      problemOf(complete) ?? (fellBehind ? 'out-of-sync' : complete.mayLackTail ? 'unsynced' : 'in-sync');
     return { brokerId: complete.brokerId, condition };
   }
   const holder =

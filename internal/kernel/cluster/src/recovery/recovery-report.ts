@@ -1,4 +1,5 @@
 import { hasRemoteStorage, idForOutside, isQueue, targetReplicas } from '@streambus/metadata';
+import type { BackupComparison } from './compare-backup.ts';
 import type { StoredMetadata } from './read-metadata.ts';
 import { assessPartition, type PartitionCondition, type Survivors } from './recovered-metadata.ts';
 
@@ -15,6 +16,8 @@ export interface RecoveryReport {
   /** Topics that those entries delete. */
   readonly deletedTopics: readonly string[];
   readonly topics: readonly TopicReport[];
+  /** Absent if no backup was read. */
+  readonly backup?: BackupComparison;
 }
 
 export interface TopicReport {
@@ -29,10 +32,10 @@ export interface TopicReport {
 
 export function createRecoveryReport(
   clusterId: string,
-  metadata: StoredMetadata,
+  metadata: StoredMetadata & Pick<RecoveryReport, 'backup'>,
   survivors: Survivors,
 ): RecoveryReport {
-  const { committed, latest, lastTerm, lastIndex, uncommittedCount } = metadata;
+  const { committed, latest, lastTerm, lastIndex, uncommittedCount, backup } = metadata;
   const ids = survivors.map(({ brokerId }) => brokerId);
   const forUsers = (brokerIds: readonly number[]): number[] =>
     brokerIds.map(idForOutside).sort((one, other) => one - other);
@@ -53,5 +56,6 @@ export function createRecoveryReport(
       hasRemoteStorage: hasRemoteStorage(topic.configs),
       partitions: topic.partitions.map((_, index) => assessPartition(metadata, survivors, topic, index).condition),
     })),
+    ...(backup && { backup }),
   };
 }

@@ -17,6 +17,7 @@ Examples:
 
 interface RecoverOptions extends ResultOptions {
   readonly dataDir: string;
+  readonly backup?: string;
   readonly acceptLoss?: true;
 }
 
@@ -24,6 +25,7 @@ interface RecoverOptions extends ResultOptions {
 export function define(command: Command, context: LocalContext): void {
   command
     .requiredOption('--data-dir <DIR>', 'the data directory of the surviving broker')
+    .option('--backup <LOCATION>', 'the backup to take newer users and ACLs from, or none')
     .option('--accept-loss', 'recover, and give up what only other brokers have')
     .option('--json', 'print JSON')
     .addHelpText('after', help)
@@ -34,18 +36,24 @@ async function run(options: RecoverOptions, context: LocalContext): Promise<void
   const { dataDir, acceptLoss: acceptsLoss = false } = options;
   const { disk, clock } = context;
   // Every "streambus cluster" command loads this file, and no other one needs broker code.
-  const [{ recoverCluster }, { inspectReplicas }, { findFurtherDirectories }, { describeRecovery }] = await Promise.all(
-    [
-      import('@streambus/cluster/recovery'),
-      import('@streambus/partitions/inspection'),
-      import('../recovery/further-directories.ts'),
-      import('../recovery/describe-recovery.ts'),
-    ],
-  );
+  const [
+    { recoverCluster },
+    { inspectReplicas },
+    { findFurtherDirectories },
+    { describeRecovery },
+    { createBackupReader },
+  ] = await Promise.all([
+    import('@streambus/cluster/recovery'),
+    import('@streambus/partitions/inspection'),
+    import('../recovery/further-directories.ts'),
+    import('../recovery/describe-recovery.ts'),
+    import('../recovery/read-backup.ts'),
+  ]);
   if ((await disk.stat(dataDir)) === undefined)
     throw new CliError('CLI_FAILED', `--data-dir ${dataDir} does not exist`);
   const furtherDirs = await findFurtherDirectories(disk, dataDir);
-  const dependencies = { disk, clock, random: nodeRandom, inspectReplicas };
+  const readBackup = createBackupReader(options.backup, context);
+  const dependencies = { disk, clock, random: nodeRandom, inspectReplicas, readBackup };
   const recovery = recoverCluster({ dataDir, furtherDirs, acceptsLoss }, dependencies).finally(() =>
     keepOwner(dataDir, context),
   );

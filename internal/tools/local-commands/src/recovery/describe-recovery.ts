@@ -39,6 +39,7 @@ export function describeRecovery({ outcome, report }: RecoveryResult): string {
     report.topics.flatMap(describeEffect).join('\n'),
     describeDamage(report),
     describeUnknown(report),
+    describeBackup(report),
     outcome === 'unchanged' ? '' : describeNextSteps(report, outcome === 'recovered-before'),
   ];
   return `${paragraphs.filter((text) => text !== '').join('\n\n')}\n`;
@@ -100,15 +101,36 @@ function describeUnknown({ uncommittedEntries, deletedTopics }: RecoveryReport):
   return lines.join('\n');
 }
 
+function describeBackup({ backup }: RecoveryReport): string {
+  const repeat = 'repeat the password changes and the removals of users and ACLs';
+  if (backup === undefined) {
+    return [
+      'NO BACKUP WAS COMPARED. If there is one, recover with --backup: its users, passwords and ACLs are taken if they are newer.',
+      `Otherwise a leaked password may be valid again: ${repeat} that this broker may have missed.`,
+    ].join('\n');
+  }
+  const { savedMs, isNewer, providesAccess, unknownTopics } = backup;
+  const time = new Date(savedMs).toISOString();
+  const since = `After the recovery, ${repeat} since then.`;
+  if (!isNewer) return `The backup's metadata, of ${time}, is not newer than this broker's.\n${since}`;
+  return [
+    `THIS BROKER WAS BEHIND: the backup has newer metadata, of ${time}, and may have records that are missing here.`,
+    providesAccess
+      ? `Users, passwords, tokens and ACLs are taken from the backup. ${since}`
+      : `Its users and ACLs cannot be taken, because it has a higher metadata level: ${repeat} that this broker has missed.`,
+    ...(unknownTopics.length === 0 ? [] : [`Only the backup has the topics ${unknownTopics.join(', ')}.`]),
+  ].join('\n');
+}
+
 function describeNextSteps({ topics }: RecoveryReport, isRepeated: boolean): string {
   const own = topics.filter(({ name }) => !isInternalTopic(name));
-  const factors = new Set(own.map(({ replicas }) => replicas));
-  const commands =
-    factors.size === 1
-      ? [...factors].filter((replicas) => replicas > 1).map((replicas) => `--replicas ${replicas}`)
-      : own
-          .filter(({ replicas }) => replicas > 1)
-          .map(({ name, replicas }) => `--topic ${name} --replicas ${replicas}`);
+  const byFactor = Map.groupBy(own, ({ replicas }) => replicas);
+  const commands = [...byFactor]
+    .filter(([replicas]) => replicas > 1)
+    .map(([replicas, some]) => {
+      const selection = byFactor.size === 1 ? '' : `--topic ${some.map(({ name }) => name).join(',')} `;
+      return `${selection}--replicas ${replicas}`;
+    });
   return [
     `${isRepeated ? 'The cluster was recovered before, with the result above' : 'The cluster is recovered'}. Every partition has ONE replica. Next:`,
     '  start this broker with its usual configuration; it moves groups back that are beyond the end of a partition',
