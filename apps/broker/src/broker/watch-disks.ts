@@ -1,5 +1,12 @@
+import { machineDirectoryOf } from '@streambus/broker-api';
 import type { MetadataStore } from '@streambus/metadata';
-import { ClusterDisks, measureSetAside, SpaceMonitor, type SpaceMonitorDependencies } from '@streambus/partitions';
+import {
+  ClusterDisks,
+  measureOrphans,
+  measureSetAside,
+  SpaceMonitor,
+  type SpaceMonitorDependencies,
+} from '@streambus/partitions';
 import type { Foundation } from './foundation.ts';
 
 /**
@@ -15,13 +22,12 @@ export function watchDisks(
   },
 ): ClusterDisks | undefined {
   if (reserve === undefined) return undefined;
-  // The further processes of a machine have subdirectories in the first one's directory.
-  const machineDirectory = config.dataDir.replace(/(?<=.)\/process-\d+$/, '');
   const dataDir = {
     ...sources.dataDir,
     inodes: async () => disk.inodes?.(config.dataDir),
+    orphanBytes: () => measureOrphans(disk, config.dataDir),
     setAsideSizes: () => measureSetAside(disk, config.dataDir),
-    trackPreallocation: async () => disk.trackPreallocation?.(machineDirectory),
+    trackPreallocation: async () => disk.trackPreallocation?.(machineDirectoryOf(config.dataDir)),
   };
   const monitor = new SpaceMonitor(config, { ...sources, dataDir, reserve, clock, logger: loggers.logs });
   closers.add(() => monitor.stop());

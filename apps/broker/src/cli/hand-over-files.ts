@@ -1,9 +1,6 @@
 import { constants, existsSync, type Stats } from 'node:fs';
 import { open, readdir, stat } from 'node:fs/promises';
-
-/** The entries of a data directory that commands create. Other files of root, such as keys, keep their owner. */
-const writtenByCommands = /^(broker\.json|lock(\..+)?|raft(-[0-9a-f]+)?|recovered-[0-9a-f]+\.json|topics)(\.tmp)?$/;
-const processDirectory = /^process-\d+$/;
+import { processDirectory, writtenByCommands } from '@streambus/broker-api';
 
 type Owner = Pick<Stats, 'gid' | 'uid'>;
 
@@ -22,6 +19,7 @@ export async function handOverFiles(dataDir: string): Promise<void> {
 async function handOverEntries(directory: string, owner: Owner, isDataDir: boolean): Promise<void> {
   for (const entry of await readdir(directory, { withFileTypes: true })) {
     const isProcess = isDataDir && processDirectory.test(entry.name);
+    // Other files of root, such as keys, keep their owner.
     const isWritten = !isDataDir || isProcess || writtenByCommands.test(entry.name);
     if (isWritten && (entry.isFile() || entry.isDirectory()))
       await handOver(`${directory}/${entry.name}`, owner, isProcess);

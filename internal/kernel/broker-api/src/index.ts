@@ -51,6 +51,12 @@ export { shareStates } from './apis/share-states.ts';
 export { withdrawReplicas } from './apis/withdraw-replicas.ts';
 export { copiedPartsOf, partsKey } from './copied-parts.ts';
 export {
+  isDataDirectoryEntry,
+  machineDirectoryOf,
+  processDirectory,
+  writtenByCommands,
+} from './data-directory-names.ts';
+export {
   copyLimitBytes,
   describeDisk,
   describeFullDisk,

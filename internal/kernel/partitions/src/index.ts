@@ -37,7 +37,7 @@ export { createReplication, type Replication, rateLimit, servedPartitions } from
 export { createTopicConfigs, type TopicConfigs } from './settings/topic-configs.ts';
 export { ClusterDisks } from './space/cluster-disks.ts';
 export { usingReserve, withReserve } from './space/reserve-disk.ts';
-export { measureSetAside } from './space/set-aside.ts';
+export { measureOrphans, measureSetAside } from './space/set-aside.ts';
 export { SpaceMonitor, type SpaceMonitorDependencies } from './space/space-monitor.ts';
 export { SpaceReserve } from './space/space-reserve.ts';
 export { startDiskRelief } from './space/start-relief.ts';

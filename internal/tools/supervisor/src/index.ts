@@ -6,7 +6,7 @@
 
 export { Machine } from './machine/machine.ts';
 export { authenticateThroughProcess } from './machine/machine-authentication.ts';
-export { layOutMachine, type MachineProcess, processDirectory } from './machine/machine-layout.ts';
+export { layOutMachine, type MachineProcess } from './machine/machine-layout.ts';
 export { removedLine } from './machine/machine-process.ts';
 export { type ChildBroker, startChildBroker } from './processes/child-broker.ts';
 export { type DeveloperBroker, layOutCluster } from './processes/developer-cluster.ts';

@@ -1,4 +1,4 @@
-import { rm, statfs } from 'node:fs/promises';
+import { readFile, rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { apis } from '@streambus/kafka';
 import { makeTemporaryDirectory, runProgram, startBrokerProcess } from '@streambus-testing/harness';
@@ -112,6 +112,12 @@ describe.each(['ext4', 'xfs'] as const)('with root, loop devices and mkfs.%s, wi
 
     await disk.broker().kill();
     await takeAllInodes(other);
+    await disk.start();
+    await disk.expectOnlyAcknowledged();
+
+    // That start has used the spare inodes.
+    await disk.broker().kill();
+    await takeAllInodes(other);
     await expect(disk.start()).rejects.toThrow('the disk is full');
     await rm(other, { recursive: true });
     await disk.start();
@@ -119,6 +125,26 @@ describe.each(['ext4', 'xfs'] as const)('with root, loop devices and mkfs.%s, wi
     await disk.expectOnlyAcknowledged();
   });
 });
+
+it.skipIf(!isMountable.xfs)(
+  'with root, loop devices and mkfs.xfs, a reflink copy leaves the reserve usable',
+  async () => {
+    await using disk = await startOn('xfs', 64 * mebibyte);
+    for (let round = 0; round < 20; round++) expect(await disk.write(100_000)).toBe(0);
+    await disk.broker().stop();
+    const copy = join(disk.path, 'copy');
+    expect(await runProgram('cp', ['-a', '--reflink=always', disk.dataDir, copy])).toMatchObject({ code: 0 });
+    await disk.start();
+    // The beginning of the reserve is rewritten last.
+    const headOf = async (directory: string) => (await readFile(join(directory, 'reserve'))).subarray(0, 16);
+    await vi.waitFor(async () => expect(await headOf(disk.dataDir)).not.toEqual(await headOf(copy)), waiting);
+    await disk.broker().kill();
+    await takeAllSpace(join(disk.path, 'other'));
+    await disk.start();
+    await disk.expectOnlyAcknowledged();
+    await deleteTopic(disk.broker().port, 'orders');
+  },
+);
 
 it.skipIf(!isMountable.xfs)('with root, loop devices and mkfs.xfs, preallocated space counts as free', async () => {
   const [sizeBytes, recordBytes] = [200 * mebibyte, 250_000];

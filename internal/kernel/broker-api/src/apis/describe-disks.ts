@@ -24,9 +24,9 @@ const disks = {
     hasAmpleSpace: { type: 'boolean', versions: '0+' },
     /** Time until the floor is reached at the recent rate; -1 if the free space does not shrink, or it is too early to say. */
     fullInMs: { type: 'int64', versions: '0+' },
-    /** Size of `orphans/`. Like the next, it is measured only while the disk needs attention, and is otherwise 0. */
+    /** Size of `orphans/`. Up to 0.3.0, it is 0 unless the disk needs attention. */
     orphanBytes: { type: 'int64', versions: '0+' },
-    /** Size of the `.lost` and `.damaged` directories of partitions, and of the journal's `.kept` files. */
+    /** Size of the `.lost` and `.damaged` directories and the journal's `.kept` files; 0 unless the disk needs attention. */
     damagedBytes: { type: 'int64', versions: '0+' },
     /** The largest topics on the disk, the largest first. */
     topics: {

@@ -1,3 +1,4 @@
+import { isDataDirectoryEntry } from '@streambus/broker-api';
 import { isTopicId, type MetadataState, type Partition, type Topic, topicNameProblem } from '@streambus/metadata';
 import { type DiskEntry, type Logger, makeDurableDirectory, reportIfProgrammingError } from '@streambus/runtime';
 import type { HighWatermarks } from './high-watermarks.ts';
@@ -20,13 +21,6 @@ type Dependencies = { readonly disk: ReadAheadDisk; readonly logger: Logger };
 interface ReconcileDependencies extends Dependencies {
   readonly memory: Pick<HighWatermarks, 'forget'>;
 }
-
-/**
- * Entries that a broker creates in its data directory, and the directories in which `--brokers N` and `--processes N`
- * keep the data of further brokers.
- */
-const ownNames =
-  /^(lock.*|broker\.json|unsynced|high-watermarks|reserve|room|raft|raft-[0-9a-f]{16}|recovered-[0-9a-f]{16}\.json|journal|topics|orphans|remote-cache|broker-\d+|process-\d+)(\.tmp)?$/;
 
 /** Whether an entry is a directory, or a link in place of a known directory, which operators may create. */
 const isDirectory = ({ kind }: DiskEntry, isKnown: boolean): boolean =>
@@ -51,7 +45,7 @@ export async function reconcileTopicDirectories(
   const { path, topicsDirectory } = directories;
   const { disk } = dependencies;
   const foreign = new UnknownFiles(dependencies);
-  await foreign.knownNames(path, ({ name }) => ownNames.test(name));
+  await foreign.knownNames(path, ({ name }) => isDataDirectoryEntry(name));
   const isTopic = (entry: DiskEntry): boolean =>
     isDirectory(entry, topics.has(entry.name)) && topicNameProblem(entry.name) === undefined;
   const names = await foreign.knownNames(topicsDirectory, isTopic);

@@ -1,5 +1,5 @@
 import type { DiskReport } from '@streambus/broker-api';
-import { type Disk, fallbackTo } from '@streambus/runtime';
+import { type Disk, type DiskEntry, fallbackTo } from '@streambus/runtime';
 
 /** Sizes of the files that a broker has moved aside. No retention frees them. */
 export type SetAsideSizes = Pick<DiskReport, 'damagedBytes' | 'orphanBytes'>;
@@ -9,27 +9,37 @@ export type SetAsideSizes = Pick<DiskReport, 'damagedBytes' | 'orphanBytes'>;
  * Unreadable files count as empty.
  */
 export async function measureSetAside(disk: Disk, dataDir: string): Promise<SetAsideSizes> {
-  const list = (path: string) => disk.list(path).catch(fallbackTo([]));
-  const sizeOfFile = async (path: string) => (await disk.stat(path).catch(fallbackTo(undefined)))?.sizeBytes ?? 0;
-  const sizeOf = async (directory: string): Promise<number> => {
-    let bytes = 0;
-    for (const { name, kind } of await list(directory)) {
-      const path = `${directory}/${name}`;
-      bytes += await (kind === 'directory' ? sizeOf(path) : sizeOfFile(path));
-    }
-    return bytes;
-  };
   let damagedBytes = 0;
-  for (const topic of await list(`${dataDir}/topics`)) {
-    for (const topicId of await list(`${dataDir}/topics/${topic.name}`)) {
+  for (const topic of await list(disk, `${dataDir}/topics`)) {
+    for (const topicId of await list(disk, `${dataDir}/topics/${topic.name}`)) {
       const directory = `${dataDir}/topics/${topic.name}/${topicId.name}`;
-      for (const { name } of await list(directory)) {
-        if (/^\d+\.(damaged|lost)/.test(name)) damagedBytes += await sizeOf(`${directory}/${name}`);
+      for (const { name } of await list(disk, directory)) {
+        if (/^\d+\.(damaged|lost)/.test(name)) damagedBytes += await sizeOfDirectory(disk, `${directory}/${name}`);
       }
     }
   }
-  for (const { name } of await list(`${dataDir}/journal`)) {
-    if (name.endsWith('.kept')) damagedBytes += await sizeOfFile(`${dataDir}/journal/${name}`);
+  for (const { name } of await list(disk, `${dataDir}/journal`)) {
+    if (name.endsWith('.kept')) damagedBytes += await sizeOfFile(disk, `${dataDir}/journal/${name}`);
   }
-  return { orphanBytes: await sizeOf(`${dataDir}/orphans`), damagedBytes };
+  return { orphanBytes: await measureOrphans(disk, dataDir), damagedBytes };
+}
+
+export function measureOrphans(disk: Disk, dataDir: string): Promise<number> {
+  return sizeOfDirectory(disk, `${dataDir}/orphans`);
+}
+
+async function sizeOfDirectory(disk: Disk, directory: string): Promise<number> {
+  let bytes = 0;
+  for (const { name, kind } of await list(disk, directory)) {
+    bytes += await (kind === 'directory' ? sizeOfDirectory : sizeOfFile)(disk, `${directory}/${name}`);
+  }
+  return bytes;
+}
+
+async function sizeOfFile(disk: Disk, path: string): Promise<number> {
+  return (await disk.stat(path).catch(fallbackTo(undefined)))?.sizeBytes ?? 0;
+}
+
+function list(disk: Disk, path: string): Promise<readonly DiskEntry[]> {
+  return disk.list(path).catch(fallbackTo([]));
 }

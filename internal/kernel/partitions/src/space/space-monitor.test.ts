@@ -1,9 +1,9 @@
 import { copyLimitBytes, type DiskReport, describeDisk } from '@streambus/broker-api';
-import { makeDurableDirectory, replaceFile, silentLogger } from '@streambus/runtime';
+import { makeDurableDirectory, readWholeFile, replaceFile, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it, vi } from 'vitest';
 import { withReserve } from './reserve-disk.ts';
-import { measureSetAside } from './set-aside.ts';
+import { measureOrphans, measureSetAside } from './set-aside.ts';
 import { automaticFloorBytes, wantedReserveBytes } from './space-limits.ts';
 import { SpaceMonitor } from './space-monitor.ts';
 import { SpaceReserve } from './space-reserve.ts';
@@ -12,9 +12,18 @@ const mebibyte = 1024 ** 2;
 const gibibyte = 1024 ** 3;
 const reserveBytes = mebibyte / 2;
 
-async function setUp(diskFreeMinBytes = -1, totalBytes: number | undefined = 100 * mebibyte, bigBytes = 20) {
+async function setUp(
+  diskFreeMinBytes = -1,
+  totalBytes: number | undefined = 100 * mebibyte,
+  bigBytes = 20,
+  orphanBytes = 0,
+) {
   const clock = createManualClock();
   const disk = createMemoryDisk({ directories: ['/data/raft', '/data/topics'], capacityBytes: 50 * mebibyte });
+  if (orphanBytes > 0) {
+    await disk.makeDirectory('/data/orphans');
+    await replaceFile(disk, '/data/orphans/file', new Uint8Array(orphanBytes));
+  }
   const ports = { disk, clock, logger: silentLogger, random: createSeededRandom(1) };
   const reserve = new SpaceReserve('/data', ports);
   const inodes = { free: 1000, total: 1000 };
@@ -23,6 +32,7 @@ async function setUp(diskFreeMinBytes = -1, totalBytes: number | undefined = 100
     freeBytes: () => disk.freeBytes('/data'),
     totalBytes: async () => totalBytes,
     inodes: async () => inodes,
+    orphanBytes: () => measureOrphans(disk, '/data'),
     setAsideSizes: () => measureSetAside(disk, '/data'),
     trackPreallocation: vi.fn(async () => {}),
   };
@@ -41,7 +51,7 @@ async function setUp(diskFreeMinBytes = -1, totalBytes: number | undefined = 100
     disk.setCapacity(disk.usedBytes + freeBytes);
     await clock.advance(1000);
   };
-  return { clock, disk, reserve, monitor, leave, inodes, dataDir, guarded: withReserve(disk, '/data', reserve) };
+  return { ports, clock, disk, reserve, monitor, leave, inodes, dataDir, guarded: withReserve(disk, '/data', reserve) };
 }
 
 describe('the floor', () => {
@@ -194,6 +204,14 @@ describe('the report', () => {
     expect(await measureSetAside(disk, '/data')).toEqual({ orphanBytes: 0, damagedBytes: 300 });
   });
 
+  it('has the orphans of a disk with enough space, until they are removed', async () => {
+    const { monitor, disk, clock } = await setUp(-1, 100 * mebibyte, 20, 3000);
+    expect(monitor.report()).toMatchObject({ isLow: false, orphanBytes: 3000 });
+    await disk.remove('/data/orphans');
+    await clock.advance(12_000);
+    expect(monitor.report()?.orphanBytes).toBe(0);
+  });
+
   it('names the files that no retention frees, until they are removed', async () => {
     const { monitor, disk, leave, clock } = await setUp();
     const sizes = {
@@ -218,6 +236,38 @@ describe('the report', () => {
 describe('the reserve', () => {
   it('is small for a broker with little data', () => {
     expect(wantedReserveBytes({ totalBytes: 1000 * gibibyte, dataBytes: 5000, replicaCount: 3 })).toBe(reserveBytes);
+  });
+
+  it('is rewritten after a start while there is space, because a copy may share its blocks', async () => {
+    const { ports, disk, monitor } = await setUp();
+    await monitor.stop();
+    await replaceFile(disk, '/data/reserve', new Uint8Array(reserveBytes));
+    const reserve = new SpaceReserve('/data', ports);
+    await reserve.load();
+    expect(await reserve.grow(reserveBytes, 0)).toBe(false);
+    while (await reserve.grow(reserveBytes, 200_000));
+    const content = Buffer.from(await readWholeFile(disk, '/data/reserve'));
+    expect([content.length, content.includes(Buffer.alloc(16))]).toEqual([reserveBytes, false]);
+  });
+
+  it('holds inodes that only a start gets, and takes them back when there are enough', async () => {
+    const { ports, disk, inodes, monitor } = await setUp();
+    await monitor.stop();
+    Object.assign(disk, { inodes: async () => inodes });
+    const running = new SpaceReserve('/data', ports);
+    await running.load();
+    while (await running.grow(0, mebibyte));
+    while (await running.release('metadata'));
+    expect(await disk.list('/data/reserve.tmp')).toHaveLength(32);
+
+    const starting = new SpaceReserve('/data', ports);
+    expect([await starting.release('metadata'), await starting.release('metadata')]).toEqual([true, false]);
+    inodes.free = 33;
+    await starting.grow(0, mebibyte);
+    expect(await disk.stat('/data/reserve.tmp')).toBeUndefined();
+    inodes.free = 1000;
+    await starting.grow(0, mebibyte);
+    expect(await disk.list('/data/reserve.tmp')).toHaveLength(32);
   });
 
   it('allows no delayed writes after it was deleted, until it is restored', async () => {

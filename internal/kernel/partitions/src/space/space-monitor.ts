@@ -20,10 +20,9 @@ const ampleFactor = 2;
 const recountAfterMs = 30_000;
 /** Only failed writes show a disk quota. They count for this long, so that a scrape of the metrics sees them. */
 const failureCountsMs = 60_000;
-/** The interval between searches of the data directory while the disk needs attention, and their share of the time. */
+/** The interval between searches of the data directory, and their share of the time. */
 const searchIntervalMs = 10_000;
 const maxSearchShare = 1 / 20;
-const nothingSetAside: SetAsideSizes = { orphanBytes: 0, damagedBytes: 0 };
 /** Without this minimum, a short burst on a roomy disk would be reported as a trend. */
 const minForecastSpanMs = 600_000;
 const minLowForecastSpanMs = 2000;
@@ -43,6 +42,7 @@ export interface SpaceMonitorDependencies {
     freeBytes(): Promise<number>;
     totalBytes(): Promise<number | undefined>;
     inodes(): Promise<{ readonly free: number; readonly total: number } | undefined>;
+    orphanBytes(): Promise<number>;
     setAsideSizes(): Promise<SetAsideSizes>;
     /** Lets `freeBytes` include what is preallocated for the files of earlier and other broker processes. */
     trackPreallocation(): Promise<void>;
@@ -84,8 +84,9 @@ export class SpaceMonitor {
   #isFull = false;
   /** Until this time, the floor or the lack of inodes explains a failed write. */
   #explainedUntilMs = Number.NEGATIVE_INFINITY;
-  #setAside = nothingSetAside;
-  #searchDueMs = Number.NEGATIVE_INFINITY;
+  #setAside: SetAsideSizes = { orphanBytes: 0, damagedBytes: 0 };
+  /** When each search may run again. */
+  readonly #dueMs = { all: Number.NEGATIVE_INFINITY, orphans: Number.NEGATIVE_INFINITY };
   /** Bytes that may be written before the next measurement. */
   #creditBytes = Number.POSITIVE_INFINITY;
   #measuring: Promise<void> | undefined;
@@ -226,20 +227,25 @@ export class SpaceMonitor {
     }
   }
 
-  /** This reads the directory of every topic, so a disk with enough space is spared. */
+  /** A full search reads the directory of every topic, so a disk with enough space is searched only for orphans. */
   async #searchFiles(): Promise<void> {
     const { dataDir, clock } = this.#dependencies;
     const report = this.report();
-    if (report === undefined || !needsAttention(report)) {
-      this.#setAside = nothingSetAside;
-    } else if (clock.monotonicMs() >= this.#searchDueMs) {
-      this.#searchDueMs = Number.POSITIVE_INFINITY;
-      const startedMs = clock.monotonicMs();
+    const search = report !== undefined && needsAttention(report) ? 'all' : 'orphans';
+    const startedMs = clock.monotonicMs();
+    if (startedMs < this.#dueMs[search]) return;
+    this.#dueMs[search] = Number.POSITIVE_INFINITY;
+    if (search === 'all') {
       this.#setAside = await dataDir.setAsideSizes();
+      this.#dueMs.orphans = startedMs;
       await dataDir.trackPreallocation().catch(reportIfProgrammingError);
-      const nowMs = clock.monotonicMs();
-      this.#searchDueMs = nowMs + Math.max(searchIntervalMs, (nowMs - startedMs) / maxSearchShare);
+    } else {
+      this.#setAside = { orphanBytes: await dataDir.orphanBytes(), damagedBytes: 0 };
+      // Only a start creates orphans.
+      if (this.#setAside.orphanBytes === 0) return;
     }
+    const nowMs = clock.monotonicMs();
+    this.#dueMs[search] = nowMs + Math.max(searchIntervalMs, (nowMs - startedMs) / maxSearchShare);
   }
 
   #assess(space: Space): void {

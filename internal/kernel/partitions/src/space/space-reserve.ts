@@ -9,6 +9,7 @@ import {
   reportIfProgrammingError,
   SerialQueue,
 } from '@streambus/runtime';
+import { SpareInodes } from './spare-inodes.ts';
 
 /** The file grows and shrinks by multiples of this size, which is a multiple of every usual block size. */
 const unitBytes = 64 * 1024;
@@ -39,7 +40,11 @@ export class SpaceReserve {
   readonly #path: string;
   readonly #dependencies: SpaceReserveDependencies;
   readonly #changes = new SerialQueue();
+  readonly #inodes: SpareInodes;
+  #isLoaded = false;
   #sizeBytes = 0;
+  /** The length of the file's beginning that an earlier process has written. */
+  #inheritedBytes = 0;
   /** The largest size that the file has had. */
   #peakBytes = 0;
   /** The part of {@link #peakBytes} for delayed writes, and how much they have been given. */
@@ -53,6 +58,7 @@ export class SpaceReserve {
   constructor(dataDir: string, dependencies: SpaceReserveDependencies) {
     this.#path = `${dataDir}/reserve`;
     this.#dependencies = dependencies;
+    this.#inodes = new SpareInodes(dependencies.disk, dataDir);
   }
 
   get sizeBytes(): number {
@@ -76,7 +82,11 @@ export class SpaceReserve {
 
   /** Reads the size of the file that an earlier process has left. */
   load(): Promise<void> {
-    return this.#changes.run(() => this.#readSize());
+    this.#isLoaded = true;
+    return this.#changes.run(async () => {
+      await this.#readSize();
+      this.#inheritedBytes = roundDown(this.#sizeBytes);
+    });
   }
 
   /** Frees a part of the reserve after a write has found the disk full. @returns whether to try the write again */
@@ -96,11 +106,11 @@ export class SpaceReserve {
   }
 
   /**
-   * Grows the file toward a size, and restores what was released.
+   * Grows the file toward a size, restores what was released, and rewrites what an earlier process has left.
    *
    * @param spareBytes - the most that it may take now
    * @param delayBytes - the part for delayed writes, in addition to `wantedBytes`
-   * @returns whether it has grown
+   * @returns whether it has written anything
    */
   grow(wantedBytes: number, spareBytes: number, delayBytes = 0): Promise<boolean> {
     return this.#changes.run(async () => {
@@ -116,9 +126,15 @@ export class SpaceReserve {
       const totalBytes = wantedBytes + Math.max(roundDown(delayBytes), this.#delayBytes);
       const missingBytes = (): number => Math.max(totalBytes, this.#peakBytes) - this.#sizeBytes;
       const growthBytes = (): number => roundDown(Math.min(missingBytes(), spareBytes, maxGrowthBytes));
-      if (growthBytes() <= 0) return false;
+      const renewalBytes = (): number => roundDown(Math.min(this.#inheritedBytes, spareBytes, maxGrowthBytes));
+      if (growthBytes() <= 0 && renewalBytes() <= 0) {
+        if (spareBytes > 0) await this.#inodes.fill().catch(reportIfProgrammingError);
+        return false;
+      }
       try {
-        await this.#withFile((file) => this.#append(file, growthBytes()));
+        await this.#withFile((file) =>
+          renewalBytes() > 0 ? this.#renew(file, renewalBytes()) : this.#append(file, growthBytes()),
+        );
         return true;
       } catch (thrown) {
         reportIfProgrammingError(thrown);
@@ -129,13 +145,18 @@ export class SpaceReserve {
     });
   }
 
-  /** Deletes the file. */
+  /** Deletes the files. */
   remove(): Promise<void> {
-    return this.#changes.run(() => this.#dependencies.disk.remove(this.#path));
+    return this.#changes.run(async () => {
+      await this.#inodes.release();
+      await this.#dependencies.disk.remove(this.#path);
+    });
   }
 
   async #release(user: ReserveUser): Promise<boolean> {
     const { disk, clock, logger } = this.#dependencies;
+    // Only a start gets the inodes: a running broker would spend them on segments.
+    if (!this.#isLoaded && (await this.#inodes.release().catch(fallbackTo(false)))) return true;
     if ((await disk.stat(this.#path)) === undefined) return false;
     return this.#withFile(async (file) => {
       const keptBytes = this.#keptFrom(user);
@@ -162,10 +183,8 @@ export class SpaceReserve {
 
   async #append(file: DiskFile, bytes: number): Promise<void> {
     if (bytes <= 0) return;
-    // A file system that compresses would allocate less for zeros, or for bytes that repeat.
-    const units = Array.from({ length: bytes / unitBytes }, () => this.#dependencies.random.bytes(unitBytes));
     try {
-      await file.write(units, this.#sizeBytes);
+      await file.write(this.#randomUnits(bytes), this.#sizeBytes);
     } catch (thrown) {
       await file.truncate(this.#sizeBytes);
       throw thrown;
@@ -175,6 +194,18 @@ export class SpaceReserve {
     // The start after a power failure needs the reserve most.
     await file.sync();
     if (isNew) await this.#dependencies.disk.syncDirectory(parentDirectory(this.#path));
+  }
+
+  /** After `cp` on XFS or btrfs, or a snapshot, the file shares its blocks, and truncating it would free nothing. */
+  async #renew(file: DiskFile, bytes: number): Promise<void> {
+    await file.write(this.#randomUnits(bytes), this.#inheritedBytes - bytes);
+    await file.sync();
+    this.#inheritedBytes -= bytes;
+  }
+
+  /** A file system that compresses would allocate less for zeros, or for bytes that repeat. */
+  #randomUnits(bytes: number): readonly Uint8Array[] {
+    return Array.from({ length: bytes / unitBytes }, () => this.#dependencies.random.bytes(unitBytes));
   }
 
   /** Reads the size every time: the file may be that of an earlier process, or an operator may have deleted it. */
@@ -194,6 +225,7 @@ export class SpaceReserve {
 
   #noteSize(sizeBytes: number): void {
     this.#sizeBytes = sizeBytes;
+    this.#inheritedBytes = Math.min(this.#inheritedBytes, roundDown(sizeBytes));
     this.#peakBytes = Math.max(this.#peakBytes, roundDown(sizeBytes));
   }
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { CliError } from '../base/errors.ts';
 import { requireHealthy } from '../commands/cluster/check-health.ts';
 import { findTightBudgets } from './budgets.ts';
-import { type DiskDescription, readDisks, requireDiskSpace } from './disks.ts';
+import { type DiskDescription, formatDiskProblems, readDisks, requireDiskSpace } from './disks.ts';
 
 const brokers = [{ id: 1, status: 'active' }] as const;
 
@@ -52,4 +52,13 @@ it.each([
   ['writes fail far above the floor', fullDisk(100_000_000, 290_000_000)],
 ])('does not say so if %s', (_, disk) => {
   expect(() => requireDiskSpace([disk])).toThrow('or delete records; see');
+});
+
+it.each([
+  [361e6, /broker 1 keeps 361 MB .* in \/data\/orphans.*SB_DISK_ORPHANS/],
+  [0, /^$/],
+])('reports %d bytes of orphans on a healthy disk, which passes --check', async (orphanBytes, text) => {
+  const call = async () => ({ disks: [{ brokerId: 1, path: '/data', fullInMs: -1, orphanBytes }], budgets: [] });
+  expect(formatDiskProblems((await readDisks({ call } as never, brokers)).disks)).toMatch(text);
+  await check(call);
 });

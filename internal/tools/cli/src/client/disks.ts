@@ -22,6 +22,8 @@ export interface DiskDescription
   /** Time until the floor is reached; null if the free space does not shrink, or it is too early to say. */
   readonly fullInMs: number | null;
   readonly largestTopics: DiskReport['topics'];
+  /** Size of the files of deleted or unknown topics; absent if there are none. */
+  readonly orphanBytes?: number;
   /** Null while there is enough space. */
   readonly problem: string | null;
 }
@@ -37,7 +39,7 @@ export async function readDisks(
 ): Promise<{ readonly disks: readonly DiskDescription[]; readonly unknown: readonly number[] }> {
   const response = await transport.call('any', describeDisks, {}).catch(ignoreRefusal);
   const disks = (response?.disks ?? []).map((disk) => {
-    const { brokerId: broker, path, totalBytes, freeBytes, floorBytes, fullInMs, topics } = disk;
+    const { brokerId: broker, path, totalBytes, freeBytes, floorBytes, fullInMs, topics, orphanBytes } = disk;
     return {
       broker,
       path,
@@ -47,6 +49,7 @@ export async function readDisks(
       isFull: refusesRecords(disk),
       fullInMs: fullInMs < 0 ? null : fullInMs,
       largestTopics: topics,
+      ...(orphanBytes > 0 && { orphanBytes }),
       problem: needsAttention(disk) ? describeDisk(disk) : null,
     };
   });
@@ -55,14 +58,23 @@ export async function readDisks(
   return { disks, unknown: running.filter((id) => disks.every(({ broker }) => broker !== id)) };
 }
 
-/** One line for each disk that is full, or soon will be. */
+/** One line for each disk that is full, soon will be, or keeps deleted topics. */
 export function formatDiskProblems(disks: readonly DiskDescription[]): string {
   return disks
-    .map(({ problem, isFull }) => {
-      if (problem === null) return '';
+    .map((disk) => {
+      const { problem, isFull } = disk;
+      if (problem === null) return formatOrphans(disk);
       return isFull ? `${problem}\n` : formatStatusWarning(problem, 'SB_DISK_NEARLY_FULL');
     })
     .join('');
+}
+
+function formatOrphans({ broker, path, orphanBytes }: DiskDescription): string {
+  if (orphanBytes === undefined) return '';
+  return formatStatusWarning(
+    `broker ${broker} keeps ${formatBytes(orphanBytes)} of deleted or unknown topics in ${path}/orphans; remove those that were deleted on purpose`,
+    'SB_DISK_ORPHANS',
+  );
 }
 
 export function formatUnknownDisks(unknown: readonly number[]): string {

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { layOut } from './frame.ts';
 import { reportOn } from './report.ts';
 import type { Sample, SampledPartition } from './sample.ts';
 
@@ -72,4 +73,10 @@ it('names a demoted broker before the partitions that lack it', () => {
     summary,
     '1 partition with a replica that is not in sync: orders-1',
   ]);
+});
+
+it('marks a group whose offset is beyond the end', () => {
+  const groups = [{ group: 'billing', state: 'Empty', lag: 0, isBeyondEnd: true }] as const;
+  const report = reportOn({ ...sample(0, [0], 0), groups }, undefined);
+  expect(layOut(report, undefined, { columns: 80, rows: 24 })).toContain('0    BEYOND END  Empty  billing');
 });

@@ -12,6 +12,7 @@ import {
 import { nodeRandom } from '@streambus/runtime/node';
 import type { BrokerConfig } from '@streambus/settings';
 import { refuseKafkaDirectory } from '../serve/kafka-directory.ts';
+import { reservedBlocksAdvice } from '../serve/reserved-blocks.ts';
 import { type Finding, ok, problem, warning } from './finding.ts';
 import type { MachineFacts } from './machine-facts.ts';
 
@@ -110,10 +111,14 @@ const fileSystems: readonly { readonly names: RegExp; readonly finding: (name: s
   },
 ];
 
-function checkFileSystem({ fileSystem, freeFiles, totalFiles }: MachineFacts): readonly Finding[] {
+function checkFileSystem({ fileSystem, freeFiles, totalFiles, reservedBytes }: MachineFacts): readonly Finding[] {
   if (fileSystem === undefined) return [];
   const known = fileSystems.find(({ names }) => names.test(fileSystem));
   const findings = [known?.finding(fileSystem) ?? ok('file system', fileSystem)];
+  if (reservedBytes) {
+    const message = `about ${formatBytes(reservedBytes)} are reserved for root: if root fills the disk, the broker cannot start until that much is freed`;
+    findings.push(warning('file system', message, `give the data a disk of its own, and ${reservedBlocksAdvice}`));
+  }
   if (!freeFiles || !totalFiles) return findings;
   const isShort = freeFiles < 10_000;
   const advice = 'remove files, or create a file system with more inodes: each partition has several files';

@@ -35,6 +35,16 @@ it.each([
   expect(await disk.list('/data')).toEqual([]);
 });
 
+it.each([0, 25e9])('warns of blocks that are reserved for root: %d bytes', async (reservedBytes) => {
+  const ports = { disk: createMemoryDisk({ directories: ['/data'] }), clock: nodeClock };
+  const findings = await checkDisk(
+    { dataDir: '/data', diskFreeWarningPercent: 10 },
+    { ...facts, reservedBytes },
+    ports,
+  );
+  expect(findings.some(({ advice }) => advice?.includes('tune2fs -m 0'))).toBe(reservedBytes > 0);
+});
+
 it('says what is wrong with a directory', async () => {
   const disk = createMemoryDisk();
   await disk.makeDirectory('/data');

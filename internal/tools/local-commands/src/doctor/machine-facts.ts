@@ -1,4 +1,5 @@
 import type { Clock } from '@streambus/runtime';
+import { readReservedBlocks } from '../serve/reserved-blocks.ts';
 import { runShell } from '../serve/run-shell.ts';
 
 /** Facts that the operating system reports about this process and a directory. Undefined means not available. */
@@ -12,6 +13,8 @@ export interface MachineFacts {
   /** The files that can still be created, and the number for an empty file system. */
   readonly freeFiles: number | undefined;
   readonly totalFiles: number | undefined;
+  /** Free space that only root can use. */
+  readonly reservedBytes?: number | undefined;
 }
 
 const script = `
@@ -42,5 +45,6 @@ export async function readMachineFacts(directory: string, brokerPid: string, clo
     fileSystem: facts.get('fileSystem')?.replace('ext2/ext3', 'ext4') || undefined,
     freeFiles: count('freeFiles'),
     totalFiles: count('totalFiles'),
+    reservedBytes: (await readReservedBlocks(directory, clock))?.bytes,
   };
 }

@@ -1,6 +1,5 @@
+import { processDirectory } from '@streambus/broker-api';
 import type { Disk } from '@streambus/runtime';
-// An import() of the whole package would keep all of it in the part of the bundle that every start loads.
-import { processDirectory } from '@streambus/supervisor';
 
 /** The data directories of a machine's further processes. */
 export async function findFurtherDirectories(disk: Disk, dataDir: string): Promise<readonly string[]> {

@@ -1,7 +1,7 @@
+import { processDirectory } from '@streambus/broker-api';
 import { CliError } from '@streambus/cli';
 import { type Disk, fallbackTo } from '@streambus/runtime';
 import type { BrokerConfig } from '@streambus/settings';
-import { processDirectory } from '@streambus/supervisor';
 import { isSupervised, type LocalContext } from '../base/context.ts';
 import type { DevMessages } from './dev-messages.ts';
 import { serve } from './serve.ts';

@@ -14,8 +14,17 @@ const diskAdvice: Readonly<Partial<Record<DiskErrorCode, string>>> = {
 export async function explainStartFailure(error: Error, config: BrokerConfig, clock: Clock): Promise<string> {
   const portInUse = await explainPortInUse(error, config, clock);
   if (portInUse !== undefined) return portInUse;
-  const advice = diskAdvice[diskErrorIn(error)?.code ?? 'DISK_IO'];
-  return advice === undefined ? error.message : `data.dir is ${config.dataDir}, and ${advice} (${error.message})`;
+  const code = diskErrorIn(error)?.code ?? 'DISK_IO';
+  const advice = diskAdvice[code];
+  if (advice === undefined) return error.message;
+  const reserved = code === 'DISK_FULL' ? await explainReservedBlocks(config.dataDir, clock) : '';
+  return `data.dir is ${config.dataDir}, and ${advice} (${error.message})${reserved}`;
+}
+
+async function explainReservedBlocks(dataDir: string, clock: Clock): Promise<string> {
+  const { readReservedBlocks, reservedBlocksAdvice } = await import('./reserved-blocks.ts');
+  if ((await readReservedBlocks(dataDir, clock))?.isFull !== true) return '';
+  return `. On ext4, freed space first refills the blocks that are reserved for root, by default 5 % of the disk: free space until df shows some as available, or ${reservedBlocksAdvice}`;
 }
 
 function diskErrorIn(error: Error): DiskError | undefined {

@@ -41,9 +41,6 @@ const kafkaPortDistance = 100;
 /** Added to the port for other brokers, and counted up, for each further process. */
 const peerPortDistance = 200;
 
-/** The directory of a further process within the data directory of the first one. */
-export const processDirectory: RegExp = /^process-(\d+)$/;
-
 /**
  * Derives the configurations of a machine's processes from its own. The first process has the configured id, data
  * directory and peer address, so that it continues with the data of a single broker. The others join the cluster

@@ -14,7 +14,7 @@ import { addConnectionOptions, type ConnectionOptions, readConnection } from '..
 import { findGroups, requireGroups } from '../../client/groups/found-groups.ts';
 import { throwFirst } from '../../client/refusals.ts';
 import { readOwnSettings } from '../../client/setting-plan.ts';
-import { createTransport } from '../../client/transport.ts';
+import { type CommandTransport, createTransport } from '../../client/transport.ts';
 import { addGroupArgument, type GroupOption, theGroups } from '../../options/group-argument.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { formatTable, toCell } from '../../output/table.ts';
@@ -31,6 +31,8 @@ type GroupReport = DescribedGroup & {
   readonly configs: Readonly<Record<string, string>>;
 };
 
+const what = 'cannot describe the group';
+
 export function defineDescribe(command: Command, context: CliContext): void {
   command
     .description('show the partitions of groups with their lag, and the members that read them')
@@ -38,28 +40,36 @@ export function defineDescribe(command: Command, context: CliContext): void {
   addGroupArgument(command);
   addConnectionOptions(command);
   command.action(async (args: readonly string[], options: DescribeOptions) => {
-    const what = 'cannot describe the group';
     const names = theGroups(args, options);
     const transport = createTransport(await readConnection(options, context), what);
-    const described = await requireGroups(transport, await findGroups(transport, names), what);
-    const { values: progress, errors } = await readProgress(transport, described);
-    throwFirst(errors, 'cannot read the offsets of', transport.user, { operation: 'describe', type: 'group' });
-    // Brokers before Kafka 4 have no settings of groups.
-    const settings = await readOwnSettings(transport, 'group', names).catch(fallbackTo(new Map()));
-    const reports = described.map((group): GroupReport => {
-      const read = progress.get(group.group) ?? [];
-      const partitions = group.type === 'share' ? read.map(finished) : read;
-      return {
-        ...group,
-        lag: totalLag(partitions),
-        ...anyBeyondEnd(partitions),
-        partitions,
-        configs: settings.get(group.group) ?? {},
-      };
-    });
-    printResult(context, options, reports, reports.map(formatReport).join('\n'));
-    warnOfOffsetsBeyondEnd(context, progress);
+    await printDescriptions(transport, names, options, context);
   });
+}
+
+export async function printDescriptions(
+  transport: CommandTransport,
+  names: readonly string[],
+  options: ResultOptions,
+  context: CliContext,
+): Promise<void> {
+  const described = await requireGroups(transport, await findGroups(transport, names), what);
+  const { values: progress, errors } = await readProgress(transport, described);
+  throwFirst(errors, 'cannot read the offsets of', transport.user, { operation: 'describe', type: 'group' });
+  // Brokers before Kafka 4 have no settings of groups.
+  const settings = await readOwnSettings(transport, 'group', names).catch(fallbackTo(new Map()));
+  const reports = described.map((group): GroupReport => {
+    const read = progress.get(group.group) ?? [];
+    const partitions = group.type === 'share' ? read.map(finished) : read;
+    return {
+      ...group,
+      lag: totalLag(partitions),
+      ...anyBeyondEnd(partitions),
+      partitions,
+      configs: settings.get(group.group) ?? {},
+    };
+  });
+  printResult(context, options, reports, reports.map(formatReport).join('\n'));
+  warnOfOffsetsBeyondEnd(context, progress);
 }
 
 /** A share group's start offset lags behind after it has finished its last records. */
