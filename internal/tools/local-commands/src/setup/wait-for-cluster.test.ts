@@ -20,6 +20,11 @@ it('is ready with a working backup, and says if there is none', () => {
   expect(classify([1, 2], backup(null), {})).toEqual({ ready: expect.stringContaining('no backup') });
 });
 
+it('says if the cluster has fewer brokers than addresses', () => {
+  expect(classify([1], backup(null), {}, 3)).toEqual({ ready: expect.stringMatching(/broker 1 only.*--brokers 3/) });
+  expect(classify([1], backup(null), { brokers: 1 }, 3)).toEqual({ ready: expect.stringContaining('broker 1;') });
+});
+
 it.each([
   ['broker 2: denied', classify([1, 2], backup('file:/b', 'denied'), {})],
   ['broker 2: no response', classify([1, 2], backup(null, 'no response'), {})],

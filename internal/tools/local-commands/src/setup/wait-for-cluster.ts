@@ -53,7 +53,8 @@ export async function repeatUntilReady(
 async function checkCluster(connection: ClientConnection, options: WaitOptions, clock: Clock): Promise<Verdict> {
   try {
     const { brokers, missing } = await readReadiness(connection);
-    return missing.length > 0 ? { missing } : classify(brokers, await readStatus(connection, clock), options);
+    if (missing.length > 0) return { missing };
+    return classify(brokers, await readStatus(connection, clock), options, connection.bootstrapBrokers.length);
   } catch (thrown) {
     if (!(thrown instanceof CliError)) throw thrown;
     return { missing: [thrown.message] };
@@ -64,13 +65,19 @@ async function checkCluster(connection: ClientConnection, options: WaitOptions, 
 export function classify(
   ids: readonly number[],
   backup: ClusterBackupStatus,
-  { brokers = 1, requireBackup }: Omit<WaitOptions, 'timeout'>,
+  { brokers, requireBackup }: Omit<WaitOptions, 'timeout'>,
+  addressCount = 1,
 ): Verdict {
-  if (ids.length < brokers)
+  if (brokers !== undefined && ids.length < brokers)
     return { missing: [`only ${ids.length} of ${brokers} brokers have joined: ${ids.join(', ')}`] };
   const silent = ids.filter((id) => backup.brokers.every(({ broker }) => broker !== id));
   if (silent.length > 0) return { missing: silent.map((id) => `broker ${id} has not reported its backup`) };
-  const ready = `the cluster is ready, with ${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
+  // A recovered or restored cluster has forgotten its other brokers. But the addresses may also be of removed ones.
+  const hint =
+    brokers === undefined && ids.length < addressCount
+      ? ` only (${addressCount} addresses were given; --brokers ${addressCount} waits for as many)`
+      : '';
+  const ready = `the cluster is ready, with ${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}${hint}`;
   if (!requireBackup && backup.brokers.every(({ location, problem }) => location === null && problem === null))
     return { ready: `${ready}; it has no backup` };
   const why = whyNotSaved(backup);
