@@ -70,6 +70,7 @@ it('adds the unfinished jobs of a deleted queue to the one that its clients have
   const [{ due }] = await list('delayed');
   expect(due).toBeDefined();
   await run('queues delete mails');
+  expect(await restore('mails')).toMatchObject(failure('add --jobs'));
   await run('queues create mails');
   await run('queues add mails "new" --id both');
 
@@ -140,6 +141,26 @@ it('fails if a data directory brings a removed user back, and says that it needs
 });
 
 if (isFull) {
+  it('makes a topic of a deleted queue on request, and still finds the queue afterwards', async () => {
+    await run('queues create flat');
+    await run('queues delete flat');
+    expect(await restore('flat --as flat')).toMatchObject(success);
+    await run('topics delete flat');
+    expect(await restore('flat --jobs')).toMatchObject(failure('an earlier flat was deleted, and --until'));
+  });
+
+  it('prints the offsets of a group that has members', async () => {
+    await using cluster = connect(fixture.broker.bootstrap);
+    await runPipeline('busy');
+    for await (const _ of cluster.read('busy', { group: 'busy' })) {
+      await upload();
+      expect((await restore('busy --as busy-copy')).stdout).toMatch(
+        /groups reset busy": busy-copy-0 --to-offset [13]\n/,
+      );
+      break;
+    }
+  });
+
   it('restores the protection of topics and queues, and runs no job twice or while paused', async () => {
     const protect = '--config streambus.deletion.protection=true';
     await run(`topics create ledger ${protect}`);

@@ -7,7 +7,7 @@ import {
 } from '@streambus/metadata';
 import { expect, it } from 'vitest';
 import { metadataOf } from './simulated-metadata.ts';
-import { startMs, WrittenBackup } from './written-backup.ts';
+import { batchesOf, startMs, WrittenBackup } from './written-backup.ts';
 
 it('names the time that restores a deleted topic with the name of the selected one', async () => {
   const backup = new WrittenBackup();
@@ -19,6 +19,22 @@ it('names the time that restores a deleted topic with the name of the selected o
   expect((await backup.restore({ topic: 't' })).earlierTopic).toContain(
     `--until ${new Date(startMs + 19).toISOString()}`,
   );
+});
+
+it('restores a deleted topic whose leader has uploaded again before the controller', async () => {
+  const backup = new WrittenBackup();
+  await backup.metadata(0, 5);
+  await backup.recent(
+    9000,
+    { 0: { batches: batchesOf('7:x', 'commit 7 5000') }, 1: {}, 2: {} },
+    { metadataVersion: 5 },
+  );
+  for (const at of [9100, 9200]) await backup.recent(at, {}, { metadataVersion: 6 });
+  await backup.metadata(9300, 6, { topics: [] });
+  expect(await backup.restore({ topic: 't', untilMs: startMs + 9299 })).toMatchObject({
+    problems: [],
+    logs: [{ committed: 'x.' }, {}, {}],
+  });
 });
 
 function user(name: string, password: number) {

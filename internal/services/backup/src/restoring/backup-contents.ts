@@ -19,6 +19,7 @@ import { lastUploadMs, type NewestIndex, useLeadersTimes } from './clock-errors.
 import type { DamagedObject } from './damaged-object.ts';
 import { describeDeletion } from './deleted-topics.ts';
 import { isoTime, nameMany } from './describe-losses.ts';
+import { withDroppedPositions } from './dropped-positions.ts';
 import { findClusterMetadata } from './find-cluster.ts';
 import type { FoundMetadata, MetadataObject } from './find-metadata.ts';
 import { metadataCurrentMs } from './metadata-time.ts';
@@ -94,7 +95,7 @@ export async function readContents(store: ObjectStore, selection: BackupSelectio
   const recent = allRecent.filter(({ timeMs }) => timeMs <= untilMs);
   const isNewest = recent.length === allRecent.length;
   const moved = isNewest && selection.isMoveTarget !== true ? await describeMove(store, clusterId) : [];
-  const { newest, damaged, problems } = await readNewestIndexes(store, recent);
+  const { newest, damaged, problems } = await readNewestIndexes(store, recent, found.state);
   const brokers = newest.map(({ index }) => index);
   const positions = new Map<string, SavedPosition>();
   for (const index of brokers) mergePositions(positions, index.positions);
@@ -141,7 +142,7 @@ export async function readContents(store: ObjectStore, selection: BackupSelectio
  * The newest object of a broker has the positions of all partitions that it has led. If it is damaged, the previous one
  * is used.
  */
-async function readNewestIndexes(store: ObjectStore, recent: readonly RecentObject[]) {
+async function readNewestIndexes(store: ObjectStore, recent: readonly RecentObject[], metadata: MetadataState) {
   const [newest, damaged, problems]: [NewestIndex[], DamagedObject[], string[]] = [[], [], []];
   for (const [broker, objects] of Map.groupBy(recent, ({ key }) => key.split('/').at(-2))) {
     let intact: RecentObject | undefined;
@@ -149,7 +150,9 @@ async function readNewestIndexes(store: ObjectStore, recent: readonly RecentObje
     for (const object of objects.toReversed()) {
       try {
         if (object.sizeBytes === 0) throw new BackupError('BACKUP_DAMAGED', `the object ${object.key} is empty`);
-        newest.push({ objectMs: object.timeMs, index: await readRecentIndex(store, object) });
+        const earlier = objects.slice(0, objects.lastIndexOf(object));
+        const index = await withDroppedPositions(store, metadata, await readRecentIndex(store, object), earlier);
+        newest.push({ objectMs: object.timeMs, index });
         intact = object;
         break;
       } catch (thrown) {

@@ -3,7 +3,7 @@ import { type RecentIndex, readIntactIndex } from '../format/recent-object.ts';
 import type { FoundMetadata } from './find-metadata.ts';
 
 /** A working controller uploads a change within a pass or two of each broker. */
-const maxObjects = 100;
+export const maxLaterObjects = 100;
 
 /**
  * The wall time until which the saved metadata has every change. Brokers upload records independently of the
@@ -21,7 +21,7 @@ export async function metadataCurrentMs(
 ): Promise<number> {
   if (newest.every(({ metadataVersion = 0 }) => metadataVersion <= state.version)) return Number.POSITIVE_INFINITY;
   const idleUntilMs = new Map<number, number | undefined>();
-  for (const object of recent.slice(-maxObjects).reverse()) {
+  for (const object of recent.slice(-maxLaterObjects).reverse()) {
     const index = await readIntactIndex(store, object);
     if (index === undefined) idleUntilMs.clear();
     else if ((index.metadataVersion ?? Number.POSITIVE_INFINITY) > state.version)

@@ -13,7 +13,7 @@ import { advanceGroups } from './advance-groups.ts';
 import { type ClusterAccess, type Clusters, openSaved, openTarget } from './cluster-access.ts';
 import { findForeignIds, readSchemas, requireSameSchemas } from './compare-schemas.ts';
 import { type GroupPositions, readGroups, writeGroup } from './copy-groups.ts';
-import { copyJobs, type SavedQueue } from './copy-jobs.ts';
+import { copyJobs, refuseOwnQueue, type SavedQueue } from './copy-jobs.ts';
 import { type CopiedPartition, copyPartition } from './copy-records.ts';
 import { NewTopic } from './new-topic.ts';
 import { planQueue, planTopic, type TopicPlan } from './plan-topic.ts';
@@ -99,6 +99,7 @@ export async function copyFromBackup(
       const message = `the cluster had no topics to copy at ${new Date(report.savedMs).toISOString()}; if they were deleted, give --until a time before that`;
       throw new CliError('CLI_FAILED', message);
     }
+    if (!selection.asJobs && selection.as === undefined) await refuseOwnQueue(saved.selected, report.clusterId, target);
     await using source = await openSaved(dataDir, selection.nodeId, { clock, random, runBroker });
     requireNew(
       taken,
@@ -197,23 +198,25 @@ async function copyWithGroups(
 ): Promise<Outcome> {
   const saved = await readGroups(clusters.source);
   // An earlier state is restored to go back in time, and the groups go with it.
-  if (topic === undefined || !isLastState) return { copied: await copyTopics(plans, saved, clusters), notes: [] };
+  if (topic === undefined || !isLastState) return copyTopics(plans, saved, clusters);
   const { groups, note } = await advanceGroups(
     saved,
     { ...report, topic, allTopics },
     clusters.target,
     clusters.signal,
   );
-  return { copied: await copyTopics(plans, groups, clusters), notes: note === undefined ? [] : [note] };
+  const { copied, notes } = await copyTopics(plans, groups, clusters);
+  return { copied, notes: notes.concat(note ?? []) };
 }
 
 async function copyTopics(
   plans: readonly TopicPlan[],
   groups: readonly GroupPositions[],
   clusters: Clusters,
-): Promise<readonly CopiedTopic[]> {
+): Promise<Outcome> {
   const { target, signal } = clusters;
   const copied: CopiedTopic[] = [];
+  const notes: string[] = [];
   for (const plan of plans) {
     const { name, partitions, replicas, initial: config } = plan;
     const own = groups.map((group) => ({
@@ -231,7 +234,9 @@ async function copyTopics(
       stage = 'groups';
       const records = [...filled.values()].reduce((sum, partition) => sum + partition.records, 0);
       const warnings = describeExpiry(plan, [...filled.values()]);
-      copied.push({ topic: plan.topic, name, records, warnings, ...(await moveGroups(name, own, filled, target)) });
+      const { unset, ...moved } = await moveGroups(name, own, filled, target);
+      copied.push({ topic: plan.topic, name, records, warnings, ...moved });
+      notes.push(...unset);
     } catch (thrown) {
       let cleanup = stage === 'groups' ? `; ${name} has all records, but not the offsets of all groups` : '';
       if (stage === 'records') cleanup = `; ${(await created?.removeIncomplete()) ?? `${name} has no copied records`}`;
@@ -241,7 +246,7 @@ async function copyTopics(
       throw new CliError('CLI_FAILED', `cannot copy ${plan.topic}: ${why}${cleanup}${done}`);
     }
   }
-  return copied;
+  return { copied, notes };
 }
 
 function describeProtectedCopy({ topic, name, initial, final }: TopicPlan): readonly string[] {
@@ -275,8 +280,8 @@ async function moveGroups(
   saved: readonly GroupPositions[],
   partitions: ReadonlyMap<number, CopiedPartition>,
   target: ClusterAccess,
-): Promise<Pick<CopiedTopic, 'activeGroups' | 'groups'>> {
-  const [groups, activeGroups]: [string[], string[]] = [[], []];
+): Promise<Pick<CopiedTopic, 'activeGroups' | 'groups'> & { readonly unset: readonly string[] }> {
+  const [groups, activeGroups, unset]: [string[], string[], string[]] = [[], [], []];
   for (const group of saved) {
     const offsets = group.offsets.flatMap(({ partition, offset, metadata }) => {
       const moved = partitions.get(partition)?.moved.get(offset);
@@ -285,8 +290,11 @@ async function moveGroups(
     if (offsets.length === 0) continue;
     const isMoved = await writeGroup(target, { ...group, offsets });
     (isMoved ? groups : activeGroups).push(group.group);
+    if (isMoved) continue;
+    const wanted = offsets.map(({ partition, offset }) => `${name}-${partition} --to-offset ${offset}`);
+    unset.push(`offsets for "streambus groups reset ${group.group}": ${wanted.join(', ')}`);
   }
-  return { groups, activeGroups };
+  return { groups, activeGroups, unset };
 }
 
 async function copyPartitions(

@@ -41,7 +41,8 @@ export interface CopiedJobs {
 export async function copyJobs(plan: TopicPlan, saved: SavedQueue, clusters: Clusters): Promise<CopiedJobs> {
   const { source, target, signal } = clusters;
   const { name, initial: config } = plan;
-  if (!isQueue(saved.configs)) throw new CliError('CLI_FAILED', `${saved.name} is not a queue; leave out --jobs`);
+  if (!isQueue(saved.configs))
+    throw new CliError('CLI_FAILED', `${saved.name} is not a queue; ${saved.earlierTopic ?? 'leave out --jobs'}`);
   const jobs = await readSavedJobs(saved.name, source, signal);
   const queue = await findOrCreate(plan, target);
   if (queue?.id === saved.topicId && saved.earlierTopic !== undefined)
@@ -70,6 +71,19 @@ export async function copyJobs(plan: TopicPlan, saved: SavedQueue, clusters: Clu
   const added = await addJobs(plan, jobs, marker, clusters);
   const notes = isOvertaken ? [`restored jobs run after any newer jobs of their keys that ${name} has received`] : [];
   return { jobs: added, lacking: lacking.filter((line) => line !== false), notes: notes.concat(marker.note ?? []) };
+}
+
+/** @throws CliError if an ordinary copy would take the name of a queue in its own cluster, whose clients would fail */
+export async function refuseOwnQueue(
+  saved: Topic | undefined,
+  clusterId: string,
+  { link }: ClusterAccess,
+): Promise<void> {
+  if (saved === undefined || !isQueue(saved.configs)) return;
+  const current = await withRetries(link, 'describe the cluster', (transport) => readMetadata(transport, []));
+  if (current.clusterId !== clusterId) return;
+  const message = `${saved.name} was a queue, and its clients cannot use an ordinary topic. Nothing was copied; add --jobs to restore the queue, or --as ${saved.name} for a topic with its records`;
+  throw new CliError('CLI_FAILED', message);
 }
 
 async function findOrCreate({ name, partitions, replicas, initial }: TopicPlan, { link }: ClusterAccess) {

@@ -42,7 +42,7 @@ export function describeRestore(report: RestoreReport, dataDir: string, nodeId: 
   for (const assignment of assignments(startSettings(settings.startup, most))) command.push('--set', assignment);
   return formatVerdict(`restored ${counted} of the cluster ${clusterId}, ${resultOf(report)}`, [
     ...lines,
-    'take backup.location, listeners and authentication from the configuration of the original brokers',
+    'take backup.location, listeners and authentication from the configuration of the original brokers; on a machine with their service, start that instead of the command below',
     `start it: ${command.map(shellWord).join(' ')}`,
   ]);
 }
