@@ -12,6 +12,8 @@ interface Readiness {
   readonly brokers: readonly number[];
   /** Empty only if every broker serves clients, and every replica is in sync. */
   readonly missing: readonly string[];
+  /** Describes the bootstrap addresses at which no broker of the cluster responds. Set if nothing is missing. */
+  readonly nonMembers?: readonly string[];
 }
 
 /** A starting broker accepts connections without responding. The caller asks again, so this need not outlast a start. */
@@ -50,7 +52,11 @@ export async function readReadiness(given: ClientConnection): Promise<Readiness>
   }
   const { disks, unknown } = await readDisks(transport, cluster.brokers);
   requireDiskSpace(disks);
-  return { brokers, missing: unknown.map((id) => `broker ${id} has not reported its disk`) };
+  return {
+    brokers,
+    missing: unknown.map((id) => `broker ${id} has not reported its disk`),
+    nonMembers: await findFailingAddresses(connection, brokers),
+  };
 }
 
 /**
@@ -101,9 +107,17 @@ export function findMissing({ waitsFor, brokers, offline, underReplicated }: Clu
   ];
 }
 
-async function findFailingAddresses(connection: ClientConnection): Promise<readonly string[]> {
+async function findFailingAddresses(
+  connection: ClientConnection,
+  members?: readonly number[],
+): Promise<readonly string[]> {
   const responses = await Promise.all(
     connection.bootstrapBrokers.map((address) => readHealth(connection, address, contactTimeout)),
   );
-  return responses.flatMap((response) => (response.kind === 'failed' ? response.failure : []));
+  return responses.flatMap((response, at) => {
+    if (response.kind === 'failed') return response.failure;
+    if (response.kind === 'unsupported' || members === undefined || members.includes(response.report.brokerId))
+      return [];
+    return `${connection.bootstrapBrokers[at]} is broker ${response.report.brokerId}, which is not in this cluster`;
+  });
 }

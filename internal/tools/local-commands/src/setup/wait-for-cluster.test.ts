@@ -3,10 +3,10 @@ import { createManualClock } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { classify, repeatUntilReady, type Verdict } from './wait-for-cluster.ts';
 
-const backup = (location: string | null, problem: string | null = null) => ({
+const backup = (location: string | null, problem: string | null = null, ids = [1, 2]) => ({
   askedMs: 0,
   leaderless: [],
-  brokers: [1, 2].map((broker) => ({
+  brokers: ids.map((broker) => ({
     broker,
     location,
     lagMs: 0,
@@ -20,9 +20,12 @@ it('is ready with a working backup, and says if there is none', () => {
   expect(classify([1, 2], backup(null), {})).toEqual({ ready: expect.stringContaining('no backup') });
 });
 
-it('says if the cluster has fewer brokers than addresses', () => {
-  expect(classify([1], backup(null), {}, 3)).toEqual({ ready: expect.stringMatching(/broker 1 only.*--brokers 3/) });
-  expect(classify([1], backup(null), { brokers: 1 }, 3)).toEqual({ ready: expect.stringContaining('broker 1;') });
+it('waits for addresses that have not joined a restored cluster, and only names those of removed brokers', () => {
+  const absent = ['c cannot be reached'];
+  expect(classify([1], backup(null), {}, absent)).toEqual({ missing: [expect.stringContaining('--join'), ...absent] });
+  const ready = { ready: expect.stringContaining('not counted: c cannot be reached') };
+  expect(classify([1], backup(null), { brokers: 1 }, absent)).toEqual(ready);
+  expect(classify([1, 2, 3], backup(null, null, [1, 2, 3]), {}, absent)).toEqual(ready);
 });
 
 it.each([

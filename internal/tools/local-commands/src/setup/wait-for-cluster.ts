@@ -22,6 +22,7 @@ export interface WaitOptions extends ConnectionOptions {
 export type Verdict = { readonly ready: string } | { readonly missing: readonly string[] };
 
 const pollIntervalMs = 1000;
+const faultTolerantSize = 3;
 
 /** `streambus cluster wait`. @throws CliError with what is missing at the timeout */
 export async function waitForCluster(options: WaitOptions, context: CliContext): Promise<void> {
@@ -52,9 +53,9 @@ export async function repeatUntilReady(
 
 async function checkCluster(connection: ClientConnection, options: WaitOptions, clock: Clock): Promise<Verdict> {
   try {
-    const { brokers, missing } = await readReadiness(connection);
+    const { brokers, missing, nonMembers } = await readReadiness(connection);
     if (missing.length > 0) return { missing };
-    return classify(brokers, await readStatus(connection, clock), options, connection.bootstrapBrokers.length);
+    return classify(brokers, await readStatus(connection, clock), options, nonMembers);
   } catch (thrown) {
     if (!(thrown instanceof CliError)) throw thrown;
     return { missing: [thrown.message] };
@@ -66,22 +67,23 @@ export function classify(
   ids: readonly number[],
   backup: ClusterBackupStatus,
   { brokers, requireBackup }: Omit<WaitOptions, 'timeout'>,
-  addressCount = 1,
+  nonMembers: readonly string[] = [],
 ): Verdict {
   if (brokers !== undefined && ids.length < brokers)
     return { missing: [`only ${ids.length} of ${brokers} brokers have joined: ${ids.join(', ')}`] };
   const silent = ids.filter((id) => backup.brokers.every(({ broker }) => broker !== id));
   if (silent.length > 0) return { missing: silent.map((id) => `broker ${id} has not reported its backup`) };
-  // A recovered or restored cluster has forgotten its other brokers. But the addresses may also be of removed ones.
-  const hint =
-    brokers === undefined && ids.length < addressCount
-      ? ` only (${addressCount} addresses were given; --brokers ${addressCount} waits for as many)`
-      : '';
-  const ready = `the cluster is ready, with ${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}${hint}`;
+  // A restored cluster has forgotten its other brokers. In a larger one, the addresses may be those of removed brokers.
+  if (brokers === undefined && nonMembers.length > 0 && ids.length < faultTolerantSize) {
+    const remedy = `add the others with "cluster install --join", or accept that with --brokers ${ids.length}`;
+    return { missing: [`the cluster has only broker ${ids.join(', ')}; ${remedy}`, ...nonMembers] };
+  }
+  const warnings = nonMembers.map((line) => `\nnot counted: ${line}`).join('');
+  const ready = `the cluster is ready, with ${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
   if (!requireBackup && backup.brokers.every(({ location, problem }) => location === null && problem === null))
-    return { ready: `${ready}; it has no backup` };
+    return { ready: `${ready}; it has no backup${warnings}` };
   const why = whyNotSaved(backup);
-  if (why === undefined) return { ready: `${ready}; its backup in ${backup.brokers[0]?.location} works` };
+  if (why === undefined) return { ready: `${ready}; its backup in ${backup.brokers[0]?.location} works${warnings}` };
   return {
     missing: [
       why,
