@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { runCommand } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
@@ -20,7 +22,9 @@ beforeAll(async () => {
   const adminPasswordFile = join(directory.path, 'password');
   writeFileSync(adminPasswordFile, 'secret', { mode: 0o600 });
   const listeners = [{ name: 'SASL_PLAINTEXT', host: '127.0.0.1', port: 0 }];
-  broker = await startBroker({ config: { listeners, adminUser: 'admin', adminPasswordFile } });
+  broker = await startBroker({
+    config: { listeners, adminUser: 'admin', adminPasswordFile, connectionFailedAuthenticationDelayMs: 1 },
+  });
 });
 afterAll(async () => {
   await broker?.[Symbol.asyncDispose]();
@@ -67,4 +71,13 @@ it('says when removing the ACLs of a user opens what all users may access', asyn
   expect(await run('acls remove CN=leak')).toMatchObject(ends(0, /SB_ACL_ACCESS_WIDENED.*SB_ACL_STILL_ALLOWED/s));
   await run('acls add CN=other --deny read --topic hr');
   expect(await run('acls remove CN=other --strict')).toMatchObject(ends(0, /^to undo/));
+});
+
+it('reports a refused password as such while another bootstrap broker is down', async () => {
+  await using down = createServer((socket) => socket.destroy());
+  await once(down.listen(0, '127.0.0.1'), 'listening');
+  const addresses = `127.0.0.1:${(down.address() as AddressInfo).port},${broker.bootstrap}`;
+  const { stderr } = await run(`topics list --bootstrap ${addresses}`, { user: 'gone' });
+  expect(stderr).toContain('wrong user or password');
+  expect(stderr).not.toContain('streambus dev');
 });

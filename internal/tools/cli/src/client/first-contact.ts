@@ -139,7 +139,7 @@ export async function contactBroker(connection: ClientConnection, what: string):
       );
     });
     // Any other broker would refuse the command too.
-    const message = failures.every(isRefusal)
+    const message = failures.some(isRefusal)
       ? `${what}: ${found.join('; ')}`
       : `${what}: no Kafka broker responds: ${found.join('; ')}; ${otherBroker}`;
     throw new CliError('CLI_FAILED', message, { cause: thrown });
