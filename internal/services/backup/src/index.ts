@@ -13,6 +13,6 @@ export { noBackupIn } from './restoring/find-cluster.ts';
 export { findLastCommits, type LastCommit } from './restoring/last-commits.ts';
 export { type RestoreReport, restoreCluster } from './restoring/restore-cluster.ts';
 export type { RestoreProgress } from './restoring/restore-records.ts';
-export { describeRevokedAccess, describeRule, type Rule } from './restoring/revoked-access.ts';
+export { describeRule, type Rule } from './restoring/revoked-access.ts';
 export type { SavedCluster } from './restoring/saved-cluster.ts';
 export { BackupService } from './saving/backup-service.ts';

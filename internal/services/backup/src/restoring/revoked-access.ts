@@ -25,7 +25,7 @@ export async function findRevokedAccess(
  *
  * @param afterMs - the wall time of the state `after`
  */
-export function describeRevokedAccess(before: MetadataState, after: MetadataState, afterMs: number): string[] {
+function describeRevokedAccess(before: MetadataState, after: MetadataState, afterMs: number): string[] {
   const lines: string[] = [];
   for (const [user, credentials] of before.scramCredentials) {
     const current = after.scramCredentials.get(user);
