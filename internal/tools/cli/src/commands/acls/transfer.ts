@@ -35,9 +35,10 @@ export function defineImport(command: Command, context: CliContext): void {
     .option('--dry-run', 'check the file, show the missing ACLs, and add nothing');
   addCommonOptions(command);
   command.action(async (path: string, options: CommonOptions & { readonly dryRun?: true }) => {
-    const rules = inOrder(parseAclFile(await readFileOption(context, '', path), path));
+    const source = path === '-' ? 'stdin' : path;
+    const rules = inOrder(parseAclFile(await readFileOption(context, '', path), source));
     const doubt = describeDoubt(rules);
-    if (doubt !== undefined) warnOrRefuse(context, options, `${path} ${doubt}`, 'SB_ACL_FILE_WITHOUT_EFFECT');
+    if (doubt !== undefined) warnOrRefuse(context, options, `${source} ${doubt}`, 'SB_ACL_FILE_WITHOUT_EFFECT');
     const what = 'cannot import ACLs';
     const transport = createTransport(await readConnection(options, context), what, { needsConfirmation: true });
     const present = new Set((await describeAcls(transport, {}).catch(failAs(what))).map(accessRuleKey));
