@@ -1,5 +1,5 @@
 # Generated from deploy/helm/streambus: see deploy/README.md.
-# Checksum: 9c8c29780e001cfa
+# Checksum: 97acdd615ac203b6
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor

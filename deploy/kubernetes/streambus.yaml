@@ -1,5 +1,5 @@
 # Generated from deploy/helm/streambus: see deploy/README.md.
-# Checksum: bf87944b860097cb
+# Checksum: 33f63e9c8cc2c1e3
 ---
 apiVersion: v1
 kind: Service
@@ -26,15 +26,6 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels: { app: streambus }
----
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: streambus-membership
-  labels: { app: streambus }
-data:
-  # Not in the pod template: it is changed while a broker is down, when a rolling update would stop a second one.
-  joinBroker: ""
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -101,6 +92,9 @@ spec:
                 set -- --join "streambus-$JOIN_BROKER.streambus:9093"
               elif [ "$id" -lt 3 ]; then
                 set -- --peers 0@streambus-0.streambus:9093,1@streambus-1.streambus:9093,2@streambus-2.streambus:9093
+                if [ -n "$NEW_CLUSTER_ID" ] && [ ! -e /var/lib/streambus/broker.json ]; then
+                  export STREAMBUS_CLUSTER_ID="${STREAMBUS_CLUSTER_ID:-$NEW_CLUSTER_ID}"
+                fi
               else
                 set -- --join streambus-0.streambus:9093
               fi
@@ -115,7 +109,8 @@ spec:
                 --peer-listen 0.0.0.0:9093 --peer-advertise "$HOSTNAME.streambus:9093" --admin-listen 0.0.0.0:9644
           env:
             - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
-            - { name: JOIN_BROKER, valueFrom: { configMapKeyRef: { name: streambus-membership, key: joinBroker } } }
+            - { name: JOIN_BROKER, valueFrom: { configMapKeyRef: { name: streambus-membership, key: joinBroker, optional: true } } }
+            - { name: NEW_CLUSTER_ID, valueFrom: { configMapKeyRef: { name: streambus-identity, key: clusterId, optional: true } } }
             - { name: STREAMBUS_DATA_DIR, value: /var/lib/streambus }
             - { name: STREAMBUS_SSL_KEYSTORE_LOCATION, value: /etc/streambus/broker.pem }
             - { name: STREAMBUS_SSL_TRUSTSTORE_LOCATION, value: /etc/streambus/authority.pem }
@@ -160,6 +155,7 @@ spec:
                     });
                     const end = Date.now() + 120 * 1000;
                     while (Date.now() < end && !(await mayStop())) await new Promise((next) => setTimeout(next, 1000));
+                    if (Date.now() >= end) console.error('timed out waiting for /health/cluster');
           resources:
             limits:
               memory: 4Gi

@@ -13,7 +13,7 @@ stopped: false
 # Set it for a restore, a recovery or a lost volume, and keep it. Changing it restarts no pod.
 joinBroker: null
 
-# Kubernetes refuses to change these two after the installation.
+# Kubernetes refuses to change these two after the installation. To enlarge the volumes, edit their claims.
 storage:
   size: 100Gi
   # null selects the default class.
@@ -50,6 +50,10 @@ admin:
   enabled: true
   # The secret with client.pem and authority.pem, or the one that cert-manager writes. Default: NAME-admin.
   secretName: ""
+  # "restore --jobs" holds a queue's jobs in memory.
+  resources:
+    requests: { cpu: 10m, memory: 128Mi }
+    limits: { memory: 2Gi }
 
 # A listener and a service for each broker, for clients outside Kubernetes.
 external:
@@ -77,7 +81,7 @@ backup:
 job:
   # restore or recover.
   command: ""
-  # Without it, recover only shows what may be lost, and restore fails if the backup is incomplete.
+  # Without it, recover only shows what may be lost, and restore fails after it has restored an incomplete backup.
   acceptLoss: false
   # Options of restore. The default of "from" is backup.location.
   from: ""

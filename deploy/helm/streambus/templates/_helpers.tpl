@@ -18,6 +18,11 @@
 {{- if not (kindIs "invalid" .Values.joinBroker) }}{{ int .Values.joinBroker }}{{ end }}
 {{- end }}
 
+{{/* Empty in "helm template", whose hooks would be applied as ordinary objects. */}}
+{{- define "streambus.isOnline" -}}
+{{- if lookup "v1" "ConfigMap" .Release.Namespace "" }}true{{ end }}
+{{- end }}
+
 {{- define "streambus.claimSpec" -}}
 accessModes: [ReadWriteOnce]
 {{- if kindIs "string" .Values.storage.className }}
@@ -59,6 +64,15 @@ securityContext:
 {{- with .Values.backup.secretName }}
 envFrom:
   - secretRef: { name: {{ quote . }} }
+{{- end }}
+{{- end }}
+
+{{- define "streambus.env" -}}
+{{- range .Values.extraEnv }}
+- {{ toJson . }}
+{{- end }}
+{{- if not (contains `"NODE_EXTRA_CA_CERTS"` (toJson .Values.extraEnv)) }}
+- { name: NODE_EXTRA_CA_CERTS, value: /etc/streambus/authority.pem }
 {{- end }}
 {{- end }}
 

@@ -1,6 +1,6 @@
 {{/*
 Starts a broker. It does not depend on replicas or joinBroker, so changing those restarts no pod.
-Peer addresses have no namespace and must never change, because the cluster id is derived from them.
+Peer addresses have no namespace and must never change, because without NEW_CLUSTER_ID the cluster id is derived from them.
 */}}
 {{- define "streambus.start" -}}
 {{- $name := .Release.Name }}
@@ -25,6 +25,9 @@ if [ -n "$JOIN_BROKER" ] && [ "$JOIN_BROKER" != "$id" ]; then
   set -- --join "{{ $name }}-$JOIN_BROKER.{{ $name }}:9093"
 elif [ "$id" -lt 3 ]; then
   set -- --peers 0@{{ $name }}-0.{{ $name }}:9093,1@{{ $name }}-1.{{ $name }}:9093,2@{{ $name }}-2.{{ $name }}:9093
+  if [ -n "$NEW_CLUSTER_ID" ] && [ ! -e /var/lib/streambus/broker.json ]; then
+    export STREAMBUS_CLUSTER_ID="${STREAMBUS_CLUSTER_ID:-$NEW_CLUSTER_ID}"
+  fi
 else
   set -- --join {{ $name }}-0.{{ $name }}:9093
 fi
@@ -64,6 +67,7 @@ const mayStop = () => new Promise((resolve) => {
 });
 const end = Date.now() + {{ int .Values.preStopTimeoutSeconds }} * 1000;
 while (Date.now() < end && !(await mayStop())) await new Promise((next) => setTimeout(next, 1000));
+if (Date.now() >= end) console.error('timed out waiting for /health/cluster');
 {{- end }}
 
 {{/* The downward API has a node's zone only from Kubernetes 1.35 on, and none of its other labels. */}}

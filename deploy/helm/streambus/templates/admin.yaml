@@ -32,12 +32,8 @@ spec:
           command: [sleep, infinity]
           env:
             - { name: STREAMBUS_COMMAND_CONFIG, value: /etc/streambus-admin/client.properties }
-            {{- range .Values.extraEnv }}
-            - {{ toJson . }}
-            {{- end }}
-          resources:
-            requests: { cpu: 10m, memory: 128Mi }
-            limits: { memory: 512Mi }
+            {{- include "streambus.env" . | trim | nindent 12 }}
+          resources: {{ toJson .Values.admin.resources }}
           volumeMounts:
             - { name: tls, mountPath: /etc/streambus, readOnly: true }
             - { name: connection, mountPath: /etc/streambus-admin, readOnly: true }

@@ -1,12 +1,4 @@
 {{- $name := .Release.Name -}}
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: {{ $name }}-membership
-  labels: { app: {{ $name }} }
-data:
-  # Not in the pod template: it is changed while a broker is down, when a rolling update would stop a second one.
-  joinBroker: {{ include "streambus.joinBroker" . | quote }}
 {{- if .Values.disruptionBudget.enabled }}
 ---
 apiVersion: policy/v1
@@ -84,7 +76,8 @@ spec:
             - | {{- include "streambus.start" . | nindent 14 }}
           env:
             - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
-            - { name: JOIN_BROKER, valueFrom: { configMapKeyRef: { name: {{ $name }}-membership, key: joinBroker } } }
+            - { name: JOIN_BROKER, valueFrom: { configMapKeyRef: { name: {{ $name }}-membership, key: joinBroker, optional: true } } }
+            - { name: NEW_CLUSTER_ID, valueFrom: { configMapKeyRef: { name: {{ $name }}-identity, key: clusterId, optional: true } } }
             - { name: STREAMBUS_DATA_DIR, value: /var/lib/streambus }
             - { name: STREAMBUS_SSL_KEYSTORE_LOCATION, value: /etc/streambus/broker.pem }
             - { name: STREAMBUS_SSL_TRUSTSTORE_LOCATION, value: /etc/streambus/authority.pem }
@@ -96,12 +89,7 @@ spec:
             {{- /* Without toJson, a large number would be written with an exponent. */}}
             - { name: STREAMBUS_{{ $key | replace "." "_" | upper }}, value: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }} }
             {{- end }}
-            {{- range .Values.extraEnv }}
-            - {{ toJson . }}
-            {{- end }}
-            {{- if not (contains `"NODE_EXTRA_CA_CERTS"` (toJson .Values.extraEnv)) }}
-            - { name: NODE_EXTRA_CA_CERTS, value: /etc/streambus/authority.pem }
-            {{- end }}
+            {{- include "streambus.env" . | trim | nindent 12 }}
           ports:
             - { name: kafka, containerPort: 9092 }
             - { name: peer, containerPort: 9093 }

@@ -41,10 +41,6 @@
 {{- if ge (int $join) (int .Values.replicas) }}
   {{- fail "joinBroker must be below replicas" }}
 {{- end }}
-{{- $earlier := lookup "v1" "ConfigMap" .Release.Namespace (print $name "-membership") | dig "data" "joinBroker" "" }}
-{{- if and $earlier (not $join) }}
-  {{- fail (printf "keep joinBroker: %s in your values, or brokers with empty volumes could found a second cluster" $earlier) }}
-{{- end }}
 
 {{- with .Values.job }}
   {{- if and .command (not (and $join $.Values.stopped)) }}

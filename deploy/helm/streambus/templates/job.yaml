@@ -3,7 +3,11 @@
 {{- $name := .Release.Name }}
 {{- $id := include "streambus.joinBroker" . }}
 {{- $claim := printf "data-%s-%s" $name $id }}
-{{- if and (eq $job.command "restore") (not (lookup "v1" "PersistentVolumeClaim" .Release.Namespace $claim)) }}
+{{- $existing := lookup "v1" "PersistentVolumeClaim" .Release.Namespace $claim }}
+{{- if dig "metadata" "deletionTimestamp" "" $existing }}
+  {{- fail (printf "claim %s is still being deleted; if an earlier job holds it, run: kubectl --namespace %s delete jobs --selector app=%s-job" $claim .Release.Namespace $name) }}
+{{- end }}
+{{- if and (eq $job.command "restore") (not $existing) }}
 # The StatefulSet finds this claim by its name. It must outlive the job.
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -15,6 +19,20 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
 spec: {{- include "streambus.claimSpec" . | nindent 2 }}
 {{- end }}
+{{- if include "streambus.isOnline" . }}
+{{- range $hook, $isRollback := dict "pre-install,pre-upgrade" false "pre-rollback" true }}
+---
+# A rollback to this revision creates the job again, and skips the chart's checks.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}-job
+  labels: { app: {{ $name }} }
+  annotations: { helm.sh/hook: {{ quote $hook }} }
+data:
+  isRollback: {{ quote $isRollback }}
+{{- end }}
+{{- end }}
 ---
 apiVersion: batch/v1
 kind: Job
@@ -23,7 +41,7 @@ metadata:
   name: {{ $name }}-{{ $job.command }}-{{ .Release.Revision }}
   labels: { app: {{ $name }}-job }
 spec:
-  # A failure needs a decision, such as accepting a loss.
+  # After a failure, the operator has to read the log.
   backoffLimit: 0
   template:
     metadata:
@@ -38,7 +56,16 @@ spec:
       containers:
         - name: {{ $job.command }}
           {{- include "streambus.container" . | nindent 10 }}
-          command: [streambus]
+          command:
+            - sh
+            - -c
+            - |
+              if [ "$IS_ROLLBACK" = true ]; then
+                echo "error: a rollback does not repeat a job; to start the brokers, apply your values without stopped and job" >&2
+                exit 1
+              fi
+              exec streambus "$@"
+            - job
           args:
             {{- if eq $job.command "restore" }}
             - restore
@@ -58,13 +85,22 @@ spec:
             {{- if $job.acceptLoss }}
             - --accept-loss
             {{- end }}
-          env: {{ toJson .Values.extraEnv }}
+          env:
+            - { name: IS_ROLLBACK, valueFrom: { configMapKeyRef: { name: {{ $name }}-job, key: isRollback, optional: true } } }
+            {{- include "streambus.env" . | trim | nindent 12 }}
           resources: {{ toJson .Values.resources }}
           volumeMounts:
             - { name: data, mountPath: /var/lib/streambus }
+            - { name: tls, mountPath: /etc/streambus, readOnly: true }
             {{- include "streambus.mounts" . | nindent 12 }}
       volumes:
         - name: data
           persistentVolumeClaim: { claimName: {{ $claim }} }
+        - name: tls
+          secret:
+            secretName: {{ include "streambus.tlsSecret" . }}
+            optional: true
+            items:
+              - { key: {{ ternary "ca.crt" "authority.pem" .Values.tls.certManager.enabled }}, path: authority.pem }
         {{- include "streambus.volumes" . | nindent 8 }}
 {{- end }}

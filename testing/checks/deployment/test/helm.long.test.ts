@@ -63,6 +63,17 @@ describe.skipIf(!hasProgram('helm'))('the chart (needs helm)', () => {
     expect(await podOf({ ...values, replicas: 5, joinBroker: 1 })).toEqual(await podOf(values));
   });
 
+  it.each(['StatefulSet', 'Job', 'Deployment'] as const)("lets the %s trust the cluster's CA", async (kind) => {
+    const [{ env, volumeMounts }] = oneOf(await render(valuesWith('restore')), kind).spec.template.spec.containers;
+    expect(env).toContainEqual({ name: 'NODE_EXTRA_CA_CERTS', value: '/etc/streambus/authority.pem' });
+    expect(volumeMounts.map(({ mountPath }) => mountPath)).toContain('/etc/streambus');
+  });
+
+  it('sets the resources of the admin pod', async () => {
+    const [admin] = oneOf(await render(valuesWith('ephemeral-storage')), 'Deployment').spec.template.spec.containers;
+    expect(admin).toHaveProperty('resources.limits.memory', '4Gi');
+  });
+
   it('advertises the zone, node port and names of another release, and asks cert-manager for those names', async () => {
     await using temporary = await makeTemporaryDirectory();
     const objects = await render(
@@ -173,7 +184,9 @@ describe.skipIf(!tools.every(hasProgram))(`an API server (needs ${tools.join(', 
     const { kubectl, helm, apply } = await newNamespace();
     const manifest = await helm('template streambus deploy/helm/streambus --values -', values);
     await kubectl('create --dry-run=server --validate=strict --filename -', manifest);
-    expect(await apply(values)).toContain('STATUS: deployed');
+    const output = await apply(values);
+    expect(output).toContain('STATUS: deployed');
+    expect(output).not.toContain('\nwarning: ');
     // Load balancers take random node ports, which a later example may ask for.
     if ('external' in values) await helm('uninstall streambus');
   });
@@ -207,6 +220,7 @@ describe.skipIf(!tools.every(hasProgram))(`an API server (needs ${tools.join(', 
       await helm('rollback streambus');
     }
     expect(await uids()).toBe(before);
+    expect(await kubectl('get configmaps --output name')).not.toContain('streambus-identity');
     const stored = oneOf([JSON.parse(await kubectl('get statefulset/streambus --output json'))], 'StatefulSet');
     expect(stored.spec.template.spec).toMatchObject(await podOf({}));
   });
@@ -229,6 +243,78 @@ describe.skipIf(!tools.every(hasProgram))(`an API server (needs ${tools.join(', 
     await apply({ joinBroker: 0 });
     await helm('uninstall streambus');
     expect(await claim()).toBe(created);
+  });
+
+  it('keeps joinBroker through rollbacks and installations, as long as a volume exists', async () => {
+    const { kubectl, helm, apply } = await newNamespace();
+    const joinBroker = () =>
+      kubectl('get configmap/streambus-membership --ignore-not-found --output jsonpath={.data.*}');
+    await apply({});
+    await apply(valuesWith('restore'));
+    await apply({ joinBroker: 0 });
+    for (const command of ['rollback streambus 1', 'rollback streambus 3', 'uninstall streambus']) {
+      await helm(command);
+      expect(await joinBroker()).toBe('0');
+    }
+    await expect(apply({})).rejects.toThrow('keep joinBroker: 0');
+    await apply({ joinBroker: 1 });
+    expect(await joinBroker()).toBe('1');
+    await helm('uninstall streambus');
+    await kubectl('delete pvc/data-streambus-0');
+    await apply({});
+    expect(await joinBroker()).toBe('');
+  });
+
+  it('repeats a job for an upgrade, but not for a rollback', async () => {
+    await using temporary = await makeTemporaryDirectory();
+    await writeFile(join(temporary.path, 'streambus'), '#!/bin/sh\necho "$@"', { mode: 0o755 });
+    const { kubectl, helm, apply } = await newNamespace();
+    async function runJob(): Promise<string> {
+      const { items } = JSON.parse(await kubectl('get jobs,configmaps --output json')) as { items: unknown[] };
+      const [container] = oneOf(items, 'Job').spec.template.spec.containers;
+      const environment: Record<string, string> = { PATH: temporary.path };
+      for (const { name, valueFrom: { configMapKeyRef: ref } = {} } of container.env ?? [])
+        if (ref !== undefined) environment[name] = oneOf(items, 'ConfigMap', ref.name).data[ref.key] ?? '';
+      return outputOf('/bin/sh', commandOf(container).slice(1), { environment });
+    }
+    await apply(valuesWith('recover'));
+    await apply({ joinBroker: 2 });
+    await helm('rollback streambus');
+    await expect(runJob()).rejects.toThrow('a rollback does not repeat a job');
+    await apply(valuesWith('recover'));
+    expect(await runJob()).toBe('cluster recover --data-dir=/var/lib/streambus\n');
+  });
+
+  it('starts no job on a claim that is being deleted', async () => {
+    const { kubectl, apply } = await newNamespace();
+    await apply(valuesWith('restore'));
+    await kubectl('patch pvc/data-streambus-0 --patch {"metadata":{"finalizers":["kubernetes.io/pvc-protection"]}}');
+    await kubectl('delete pvc/data-streambus-0 --wait=false');
+    await expect(apply(valuesWith('restore'))).rejects.toThrow('is still being deleted');
+  });
+
+  it('gives releases of one name their own cluster ids, and keeps them', async () => {
+    const [one, other] = [await newNamespace(), await newNamespace()];
+    const read = 'get configmap/streambus-identity --output jsonpath={.data.clusterId}';
+    for (const { apply } of [one, other]) await apply({});
+    const id = await one.kubectl(read);
+    expect(await other.kubectl(read)).not.toBe(id);
+    await one.kubectl('create configmap kube-root-ca.crt --from-literal ca.crt=another');
+    await one.apply({ replicas: 4 });
+    expect(await one.kubectl(read)).toBe(id);
+    await one.helm('uninstall streambus');
+    await one.apply({});
+    expect(await one.kubectl(read)).not.toBe(id);
+  });
+
+  it('warns of values that are probably mistakes', async () => {
+    const { apply } = await newNamespace();
+    const output = await apply({
+      resources: { requests: { memory: '256Mi' }, limits: { memory: '256Mi' } },
+      config: { 'super.users': 'User:CN=administrator' },
+      backup: { secretName: 'bucket' },
+    });
+    expect(output).toMatch(/below 1Gi.*lacks User:CN=admin.*has no backup/s);
   });
 
   it('tells the init container its zone, with the permissions that the chart grants', async () => {

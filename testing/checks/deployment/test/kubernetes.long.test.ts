@@ -86,13 +86,20 @@ async function setUp() {
   async function install(values: object) {
     await certify(commandWith('certs create').replace('streambus-broker', '$&,*.kafka.example'));
     const objects = await render(values);
-    await cluster.apply(objects);
+    // Helm creates this only with an API server.
+    const identity = { kind: 'ConfigMap', metadata: { name: 'streambus-identity' }, data: { clusterId: 'own-id' } };
+    await cluster.apply([...objects, identity]);
     await cluster.reconcile();
     const admin = await cluster.createPod('admin', oneOf(objects, 'Deployment').spec.template);
     await admin.exec(createOrders);
+    expect(await admin.exec('streambus cluster status --json')).toContain('"own-id"');
     const shop = await client('shop', 'streambus.brokers.svc:9092');
     await produce(shop);
-    return { admin, shop, upgrade: async (more: object) => cluster.apply(await render({ ...values, ...more })) };
+    return {
+      admin,
+      shop,
+      upgrade: async (more: object) => cluster.apply([...(await render({ ...values, ...more })), identity]),
+    };
   }
 
   return { cluster, certify, client, produce, expectAllRecords, roll, install };

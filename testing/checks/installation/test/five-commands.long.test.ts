@@ -112,8 +112,15 @@ describe.skipIf(noNamespaces !== undefined || !hasSystemd)('five commands (needs
     await expect
       .poll(() => admin('streambus cluster wait --timeout 1s').catch(String), polling)
       .toMatch(/not ready.*until all its founders run.*refused authentication.*\.3:9092 cannot be reached/s);
+    for (const id of [1, 2]) site.network.cut(id, 3);
     output += await site.install(three, 3);
+    await expect
+      .poll(() => admin('streambus cluster wait --timeout 1s').catch(String), polling)
+      .toMatch(/\.3:9092 listens, .*open the peer ports/);
+    site.network.heal();
     output += await operator.run(wait);
+    const wrong = '--user admin --password-file streambus-certs/prometheus/prometheus.password';
+    await expect(admin(`streambus cluster wait --timeout 1s ${wrong}`)).rejects.toThrow('user or password is wrong');
     expect(output).toMatch(/ready, with brokers 1, 2, 3; its backup in s3:\S+ works/);
     output += await one.run('cat /var/log/services /etc/systemd/system/streambus.service');
     expect(output).not.toContain('SB_FOREIGN_FILES');

@@ -68,7 +68,8 @@ export class LocalKubernetes implements AsyncDisposable {
     const broker = this.#brokers.get(id);
     const hook = broker?.pod.template.spec.containers[0].lifecycle?.preStop.exec.command;
     if (broker === undefined || hook === undefined) throw new Error(`broker ${id} has no pod with a preStop hook`);
-    await successOf(broker.pod.start(hook));
+    const output = await successOf(broker.pod.start(hook));
+    if (output !== '') throw new Error(`the preStop hook of broker ${id}: ${output}`);
     await broker.process.stop();
     await this.kill(id);
     return successOf(broker.process);
@@ -149,6 +150,8 @@ export class LocalKubernetes implements AsyncDisposable {
 
   #resolve({ name, value, valueFrom: { fieldRef, configMapKeyRef: ref } = {} }: Variable): string {
     if (fieldRef?.fieldPath === 'metadata.namespace') return 'brokers';
+    if (ref?.optional && allOf(this.#objects, 'ConfigMap').every(({ metadata }) => metadata.name !== ref.name))
+      return '';
     const found = ref === undefined ? value : oneOf(this.#objects, 'ConfigMap', ref.name).data[ref.key];
     if (found === undefined) throw new Error(`${name} has no value`);
     return found;
