@@ -20,7 +20,7 @@ it('does not read a log again that an earlier start has found correct', async ()
   const read: number[] = [];
   async function* batchesOf(partition: number) {
     read.push(partition);
-    yield { records: [] };
+    yield { records: [], sizeBytes: 0 };
   }
   for (const partition of [0, 0, 1, 1]) {
     const state = { topic: offsetsTopicName, partition, epochs: [], producers: [], logEndOffset: 5 };

@@ -6,7 +6,7 @@ import { createBackupReader } from './read-backup.ts';
 
 it('an unreadable backup prevents a recovery only if the operator has named it', async () => {
   const write = vi.fn();
-  const context = { disk: createMemoryDisk(), clock: nodeClock, environment: {}, stderr: { write } };
+  const context = { disk: createMemoryDisk(), clock: nodeClock, environment: {}, stderr: { write } as never };
   const read = (given: string | undefined, recorded: string) =>
     createBackupReader(given, context)('cluster', emptyState(), recorded);
   // Opening the invalid location of a bucket would be reported.
