@@ -157,7 +157,7 @@ async function storePassword(
   { store }: CredentialServices,
   user: string,
   upsertions: readonly Upsertion[],
-): Promise<Failure> {
+): Promise<Failure | typeof success> {
   // Without placeholders, replacing a user's only credential would delete the new one of the other mechanism.
   const set = [...placeholdersOf(user), ...upsertions.flatMap((each) => commandOf(each).set)];
   await store.changeScramCredentials({ set, remove: [] });
