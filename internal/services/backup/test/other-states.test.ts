@@ -1,5 +1,7 @@
 import {
   type AccessRule,
+  accessRuleKey,
+  emptySortedMap,
   latestMetadataLevel,
   type MetadataContent,
   metadataFeature,
@@ -37,13 +39,17 @@ it('restores a deleted topic whose leader has uploaded again before the controll
   });
 });
 
+function mapOf<Value extends object>(...entries: (readonly [string, Value])[]) {
+  return emptySortedMap<string, Value>().setAll(new Map(entries));
+}
+
 function user(name: string, password: number) {
   const key = new Uint8Array(32).fill(password);
   return [name, [{ mechanism: 'SCRAM-SHA-256', iterations: 4096, salt: key, storedKey: key, serverKey: key }]] as const;
 }
 
-function acl(permission: AccessRule['permission'], resourceName: string): AccessRule {
-  return {
+function acl(permission: AccessRule['permission'], resourceName: string) {
+  const rule: AccessRule = {
     permission,
     resourceName,
     resourceType: 'topic',
@@ -52,11 +58,12 @@ function acl(permission: AccessRule['permission'], resourceName: string): Access
     host: '*',
     operation: 'read',
   };
+  return [accessRuleKey(rule), rule] as const;
 }
 
 function token(tokenId: string, lifeMs: number) {
   const times = { issuedMs: startMs, expiresMs: startMs + lifeMs, maxMs: startMs + lifeMs };
-  return { tokenId, owner: 'User:a', requester: 'User:a', renewers: [], ...times };
+  return [tokenId, { tokenId, owner: 'User:a', requester: 'User:a', renewers: [], ...times }] as const;
 }
 
 it('names the access that was revoked after the requested time, and no other change', async () => {
@@ -64,9 +71,9 @@ it('names the access that was revoked after the requested time, and no other cha
   const before: Partial<MetadataContent> = {
     brokers: Array.from(metadataOf().brokers.values(), (broker) => ({ ...broker, supportedFeatures })),
     featureLevels: new Map([[metadataFeature, latestMetadataLevel]]),
-    scramCredentials: [user('gone', 1), user('kept', 1), user('leaked', 1)],
-    accessRules: [acl('allow', 'kept'), acl('deny', 'lifted'), acl('allow', 'removed')],
-    delegationTokens: [token('expired', 15), token('kept', 99), token('revoked', 99)],
+    scramCredentials: mapOf(user('gone', 1), user('kept', 1), user('leaked', 1)),
+    accessRules: mapOf(acl('allow', 'kept'), acl('deny', 'lifted'), acl('allow', 'removed')),
+    delegationTokens: mapOf(token('expired', 15), token('kept', 99), token('revoked', 99)),
   };
   await backup.metadata(0, 5, before);
   await backup.metadata(10, 6, before);
@@ -74,9 +81,9 @@ it('names the access that was revoked after the requested time, and no other cha
   expect((await backup.restore({ untilMs })).revokedAccess).toBeUndefined();
   await backup.metadata(20, 7, {
     ...before,
-    scramCredentials: [user('kept', 1), user('leaked', 2), user('new', 1)],
-    accessRules: [acl('deny', 'denied'), acl('allow', 'kept'), acl('allow', 'new')],
-    delegationTokens: [token('kept', 99)],
+    scramCredentials: mapOf(user('kept', 1), user('leaked', 2), user('new', 1)),
+    accessRules: mapOf(acl('deny', 'denied'), acl('allow', 'kept'), acl('allow', 'new')),
+    delegationTokens: mapOf(token('kept', 99)),
   });
   await backup.flip(await backup.metadata(30, 8), -1);
   expect((await backup.restore({ untilMs })).revokedAccess).toEqual([
