@@ -222,14 +222,3 @@ it('moves the controller off a broker that an operator has demoted, and never en
   });
   expect(await run(20_000)).toEqual(['1 demoted operator', '3 controller']);
 });
-
-it('probes a calm link once in each slot, from its two ends in turn', async () => {
-  const { run } = await startCluster();
-  const senders: number[] = [];
-  const linkMs = ([from = 0, to = 0]: readonly number[]) => {
-    if (from !== 3 && to !== 3) senders.push(from);
-    return 0;
-  };
-  await run(2400, { linkMs });
-  expect(senders.join('')).toMatch(/^(121212|212121)$/);
-});

@@ -7,14 +7,11 @@ import { type Delays, DelayWindow, floorMs, slotMs } from './delay-window.ts';
 import { type ClusterHealth, findSuspect, type HealthReport, type Suspect } from './diagnosis.ts';
 import { type OwnHealth, warmUpMs } from './own-health.ts';
 
-/** The interval of probes after a delay: a lossy link delays only some of them. */
+/** The interval of probes to a broker that has had a delay: a lossy link delays only some of them. */
 const alertIntervalMs = 100;
 
-/** The interval of probes while nothing is delayed. They are most of what a healthy cluster pays for the detection. */
-const calmIntervalMs = 2 * slotMs;
-
 /** A report is current for this long. */
-const reportCountsMs = calmIntervalMs + 600;
+const reportCountsMs = 1000;
 
 /** A probe counts in the slots of this time and in that of its response, so that one pause is never sustained. */
 const pendingCountsMs = 2 * slotMs;
@@ -130,23 +127,21 @@ export class PeerHealth {
     const nowMs = clock.monotonicMs();
     own.tick(lateMs);
     this.#followBrokers(nowMs);
-    const isAlert = isDelayed(own.read().disk) || [...this.#peers.values()].some((peer) => isDoubtful(peer, nowMs));
+    let isAlert = isDelayed(own.read().disk);
     for (const [id, peer] of this.#peers) {
       const ageMs = nowMs - peer.probedMs;
       if (peer.isProbing && ageMs <= pendingCountsMs) peer.roundTrips.notePending(ageMs, nowMs);
-      const isDue = isAlert || ageMs > (this.#isOwnTurn(id) ? slotMs : calmIntervalMs) - alertIntervalMs / 2;
-      if (isDue && !peer.isProbing) void this.#probe(id, peer);
+      const isWatched =
+        peer.silentSinceMs !== undefined ||
+        isDelayed(peer.roundTrips.read(nowMs)) ||
+        (peer.latest !== undefined && hasDelay(peer.latest.report));
+      isAlert ||= isWatched;
+      if (!peer.isProbing && (isWatched || ageMs > slotMs - alertIntervalMs / 2)) void this.#probe(id, peer);
     }
     // Above ten peers, the probes of an overloaded cluster would add to its load.
     const intervalMs = isAlert ? Math.min(slotMs, alertIntervalMs * Math.max(1, this.#peers.size / 10)) : slotMs;
     this.#timer = clock.setTimer(intervalMs, () => this.#tick(clock.monotonicMs() - nowMs - intervalMs));
     this.#onTick();
-  }
-
-  /** The ends of a calm link take turns, so that it has a probe in each slot as far as their clocks agree. */
-  #isOwnTurn(peerId: number): boolean {
-    const { config, clock } = this.#dependencies;
-    return Math.floor(clock.wallTimeMs() / slotMs) % 2 === (config.nodeId < peerId ? 0 : 1);
   }
 
   /** A broker that restarts or rejoins warms up again. */
@@ -198,14 +193,6 @@ export class PeerHealth {
     peer.silentSinceMs = undefined;
     peer.latest = { report, atMs };
   }
-}
-
-function isDoubtful({ silentSinceMs, roundTrips, latest }: Peer, nowMs: number): boolean {
-  return (
-    silentSinceMs !== undefined ||
-    isDelayed(roundTrips.read(nowMs)) ||
-    (latest !== undefined && hasDelay(latest.report))
-  );
 }
 
 function isDelayed({ worstMs, usualMs }: Delays): boolean {
