@@ -64,11 +64,14 @@ export type {
   StoreCallOptions,
   StoreSize,
   StoreStatus,
+  StoreStopOptions,
   StoreView,
   Transaction,
+  WatchOptions,
 } from './store/api.ts';
 export { type FoundStoreOptions, foundStore } from './store/found-store.ts';
 export { startStore } from './store/start-store.ts';
+export { streamExport } from './store/stream-export.ts';
 export {
   defineTable,
   type Table,

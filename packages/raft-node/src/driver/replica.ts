@@ -48,6 +48,7 @@ import { FileWatch } from './file-watch.ts';
 import { MembershipCalls } from './membership-calls.ts';
 import { openStorage, restoreOrClose, warnOfIgnoredMembers } from './open-storage.ts';
 import { proposeRules, readSessionOptions } from './proposal-options.ts';
+import { hasResumed, idleCommitSaver, resumesAtCommit } from './resume.ts';
 import { serializable } from './serializable-status.ts';
 import { foundsAlone, type RaftNodeSettings } from './settings.ts';
 import { type StopTicker, startTicker } from './ticker.ts';
@@ -148,7 +149,7 @@ export class Replica implements RaftNode {
     assert(this.#phase === 'new', () => `a node is started once; this one is ${this.#phase}`);
     this.#phase = 'starting';
     this.#starting = this.#open();
-    return this.#starting;
+    return this.#resumesAtCommit ? this.#starting.then(() => this.#resume()) : this.#starting;
   }
 
   stop(): Promise<void> {
@@ -368,6 +369,17 @@ export class Replica implements RaftNode {
     this.#running.loop.start();
   }
 
+  get #resumesAtCommit(): boolean {
+    return resumesAtCommit in this.#dependencies.stateMachine;
+  }
+
+  async #resume(): Promise<void> {
+    const atStart = this.status();
+    // Otherwise the core would hand out its committed entries only at the first tick.
+    this.#running?.loop.scheduleTurn();
+    await this.waitFor((status) => hasResumed(atStart, status));
+  }
+
   #run({ storage, storageId, firstVoters, forcedAt = 0, knownPeers, isNew }: OpenedStorage): Running {
     const settings = this.#settings;
     const { clock, random } = this.#dependencies;
@@ -442,9 +454,13 @@ export class Replica implements RaftNode {
         this.#rescuing ??= this.#rescueState(running, error);
       },
     });
+    const saveIdleCommit = this.#resumesAtCommit
+      ? idleCommitSaver(raft, storage, settings.electionTimeoutTicks)
+      : undefined;
     const stopTicker = startTicker(clock, settings.tickIntervalMs, () => {
       loop.tick();
       files.onTick();
+      saveIdleCommit?.();
       exchange.onTick?.();
     });
     const running = { raft, storage, loop, files, stopTicker };
@@ -465,6 +481,8 @@ export class Replica implements RaftNode {
     this.#endWaits(running, 'RAFT_NODE_STOPPED', stopped);
     await running.loop.idle();
     await this.#saveWhatIsLost(running);
+    if (this.#resumesAtCommit && this.#failure === undefined && this.#rescuing === undefined)
+      await running.storage.saveCommit?.();
     await this.#initialState?.close(running.storage.snapshots.current !== undefined, running.storage.disk);
     await running.storage.close();
   }

@@ -16,7 +16,7 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  * - `RAFT_NODE_LOST`: the leader was lost, or its entry was replaced by another leader's. Rejected if the other entry
  *   was committed, unknown otherwise. Retriable.
  * - `RAFT_NODE_STORAGE_FULL`: the disk is full. The node resumes automatically when there is space. Rejected,
- *   retriable.
+ *   retriable. Also, not retriable: a transaction would grow a store beyond `maxBytes`.
  * - `RAFT_NODE_STORAGE_FAILED`: a write or a sync failed, so it is not known what is on the disk. Restart the node.
  *   Unknown for proposals in flight, rejected for later ones.
  * - `RAFT_NODE_STORAGE_DAMAGED`: durable data is missing or wrong. The message names the file and the byte. The node

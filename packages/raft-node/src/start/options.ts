@@ -69,10 +69,16 @@ export const readStartOptions: OptionsReader<StartRaftNodeOptions, StartSettings
   invalidOptions,
 );
 
+export const maxBytesRule: Rule = is.optional(is.limit(1));
+
 export const readStoreOptions: OptionsReader<
   Omit<StartRaftNodeOptions, 'stateMachine'>,
-  Omit<StartSettings, 'stateMachine'>
-> = defineOptions('startStore', () => z.strictObject(startFields()), invalidOptions);
+  Omit<StartSettings, 'stateMachine'> & { readonly maxBytes?: number | undefined }
+> = defineOptions(
+  'startStore',
+  () => z.strictObject({ ...startFields(), maxBytes: z.optional(z.custom<number>(...maxBytesRule)) }),
+  invalidOptions,
+);
 
 export interface StartEnvironment extends Omit<Environment, 'logger'> {
   readonly network?: Network | undefined;

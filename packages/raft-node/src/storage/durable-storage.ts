@@ -12,6 +12,7 @@ import {
   type Clock,
   type Disk,
   type DiskLock,
+  defer,
   type Logger,
   reportIfProgrammingError,
   StreamBusError,
@@ -87,7 +88,7 @@ export interface DurableStorageDependencies {
  * incomplete one at the end, never a valid record after an invalid one.
  *
  * Replaced entries are not truncated: later records override them. A hard state in which only `commit` has changed is
- * written with the next record, because the commit index can be learned again.
+ * written with the next record or by `saveCommit`, because the commit index can be learned again.
  *
  * A snapshot from the leader is installed when everything before it is durable. Then a record marks that the log starts
  * after it. If the power fails in between, the next start finds a snapshot that does not fit the log, and writes that
@@ -104,6 +105,10 @@ export class DurableStorage implements ReplicaStorage {
   #hardState: HardState;
   /** The last index of the entries in durable records. */
   #durableIndex: LogIndex;
+  /** The commit index of the newest batch that is written, or will be. */
+  #savedCommit: LogIndex;
+  /** Callers of {@link saveCommit}. */
+  readonly #commitWaiters = new Set<() => void>();
   #inFlight: RecordInFlight | undefined;
   #waiting: PendingBatch[] = [];
   /** Callbacks of batches with nothing to write. They run in the next turn, or before those of the next record. */
@@ -120,6 +125,7 @@ export class DurableStorage implements ReplicaStorage {
     this.snapshots = parts.snapshots;
     this.#firstSnapshotIndex = parts.view.snapshot().metadata.index;
     this.#hardState = parts.view.initialState().hardState;
+    this.#savedCommit = this.#hardState.commit;
     this.#durableIndex = parts.view.lastIndex();
   }
 
@@ -146,10 +152,28 @@ export class DurableStorage implements ReplicaStorage {
     if (installation !== undefined || entries.length > 0 || votes) {
       const sizeBytes = entries.reduce((sum, entry) => sum + entry.data.length, 0);
       this.#waiting.push({ installation, entries, hardState, sizeBytes, onDurable: [onDurable] });
+      this.#savedCommit = hardState.commit;
     } else {
       this.#afterLast(onDurable);
     }
     if (!this.#full && !this.#ended) this.#handOver();
+  }
+
+  async saveCommit(): Promise<void> {
+    if (this.#full || this.#ended) return;
+    const hardState = this.#hardState;
+    if (hardState.commit > this.#savedCommit) {
+      this.#waiting.push({ installation: undefined, entries: [], hardState, sizeBytes: 0, onDurable: [] });
+      this.#savedCommit = hardState.commit;
+    }
+    const last = this.#waiting.at(-1);
+    if (last === undefined) return;
+    const { promise, resolve } = defer<void>();
+    last.onDurable.push(resolve);
+    this.#commitWaiters.add(resolve);
+    this.#handOver();
+    await promise;
+    this.#commitWaiters.delete(resolve);
   }
 
   async saveSnapshot(
@@ -335,6 +359,7 @@ export class DurableStorage implements ReplicaStorage {
     if (this.#inFlight !== undefined) this.#waiting.unshift(...this.#inFlight.batches);
     this.#inFlight = undefined;
     this.#setFull(true, error);
+    for (const resolve of this.#commitWaiters) resolve();
     this.#retry?.cancel();
     this.#retry = this.#parts.clock.setTimer(retryIntervalMs, () => {
       this.#retry = undefined;
@@ -358,6 +383,7 @@ export class DurableStorage implements ReplicaStorage {
   #fail(thrown: unknown): void {
     assert(!this.#ended, 'a storage that has ended fails');
     this.#ended = true;
+    for (const resolve of this.#commitWaiters) resolve();
     const error: RaftNodeError = toStorageError(thrown, 'append to the log');
     this.#parts.observer.onFailed(error);
   }

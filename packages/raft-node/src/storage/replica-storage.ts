@@ -77,6 +77,11 @@ export interface ReplicaStorage {
    * @returns the path of the file
    */
   saveLastSnapshot?(metadata: SnapshotMetadata, snapshot: SessionedSnapshot): Promise<string>;
+  /**
+   * Writes the commit index, if no record has it. Resolves when `close` would keep it, or the disk refuses it.
+   * Absent for storage in memory.
+   */
+  saveCommit?(): Promise<void>;
   /** Writes what has been accepted, as far as the disk allows, and closes all files. */
   close(): Promise<void>;
 }

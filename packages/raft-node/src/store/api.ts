@@ -3,13 +3,37 @@ import type { StartedRaftNode, StartRaftNodeOptions } from '../api/start-options
 import type { Table } from './table.ts';
 
 /** The options of `startRaftNode`, without a state machine. `maxProposalBytes` limits the size of a transaction. */
-export interface StartStoreOptions extends Omit<StartRaftNodeOptions, 'stateMachine'> {}
+export interface StartStoreOptions extends Omit<StartRaftNodeOptions, 'stateMachine'> {
+  /**
+   * This node refuses a transaction that would grow `status().bytes` beyond this, with `RAFT_NODE_STORAGE_FULL`. Those
+   * that do not grow it always pass. Concurrent transactions of other nodes can exceed the limit. Default: none.
+   */
+  readonly maxBytes?: number | undefined;
+}
 
 export interface StoreCallOptions {
   /** Ends the wait. Without it or `timeoutMs`, a call waits until this node reaches a leader with a majority. */
   readonly signal?: AbortSignal | undefined;
   /** Ends the wait after this time, with `RAFT_NODE_ABORTED` like the signal. */
   readonly timeoutMs?: number | undefined;
+}
+
+export interface WatchOptions {
+  /** Ends the watch, without an error. */
+  readonly signal?: AbortSignal | undefined;
+  /** Only rows whose keys begin with this. Writes to other rows do not wake the watcher. */
+  readonly prefix?: string | undefined;
+  /**
+   * The first step has every transaction acknowledged before it was requested. The watch fails with
+   * `RAFT_NODE_NOT_LEADER` if this node cannot catch up with a leader for three election timeouts, then or later.
+   * Default false: on a node that is cut off, the watch is silent.
+   */
+  readonly requireLeader?: boolean | undefined;
+}
+
+export interface StoreStopOptions {
+  /** The longest wait for calls in progress and for the transfer of leadership, together. Default 0. */
+  readonly drainMs?: number | undefined;
 }
 
 export interface ExportOptions extends StoreCallOptions {
@@ -31,7 +55,7 @@ export interface StoreSize {
 
 /** One replica at the time of the call. `store.node.status()` has the state of Raft, and the waiting reads. */
 export interface StoreStatus extends StoreSize {
-  /** The `bytes` at which the node warns: a quarter of this process's heap limit. */
+  /** The `bytes` at which the node warns: a quarter of this process's heap limit (`--max-old-space-size`). */
   readonly warningBytes: number;
   /** Calls of `transact` in progress, at most 1,024. */
   readonly runningTransactions: number;
@@ -110,21 +134,27 @@ export interface Store<Node extends RaftNode = StartedRaftNode> extends AsyncDis
    * Follows a table in {@link local}. The first step has all rows, and each later one the rows that differ from the
    * step before, in key order; a deleted row has the value `undefined`. A step covers whole transactions, and as many
    * as were applied meanwhile, so a slow consumer builds no queue. It ends when the store stops or the signal aborts.
+   * If the table refuses a stored value, iterating the step throws `RAFT_NODE_VALUE_INVALID` after its other rows.
    *
    * @throws RaftNodeError `RAFT_NODE_REMOVED`, or the failure of the node
    */
   watch<Value>(
     table: Table<Value, never>,
-    options?: Pick<StoreCallOptions, 'signal'>,
+    options?: WatchOptions,
   ): AsyncIterableIterator<Iterable<Row<Value | undefined>>>;
   /**
    * A backup of all tables, with every transaction acknowledged before the call. Transactions continue while it is
-   * encoded. `foundStore` founds a new cluster from it.
+   * encoded. `foundStore` founds a new cluster from it. `streamExport` needs no memory for the whole backup.
    *
    * @throws RaftNodeError as {@link RaftNode.readBarrier}
    */
   export(options?: ExportOptions): Promise<Uint8Array>;
   status(): StoreStatus;
-  /** Stops the node. Pending calls fail with `RAFT_NODE_STOPPED`. */
+  /**
+   * Lets calls in progress finish, transfers the leadership if this node has it, and stops. Calls that begin meanwhile
+   * write nothing. They fail with `RAFT_NODE_STOPPED` at the end, as do those that outlast `drainMs`.
+   */
+  stop(options: StoreStopOptions | undefined): Promise<void>;
+  /** Stops the node at once, also during a drain. Pending calls fail with `RAFT_NODE_STOPPED`. */
   stop(): Promise<void>;
 }

@@ -3,9 +3,17 @@ import { optionalSignal } from '../api/call-options.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { StoreCallOptions } from './api.ts';
 import type { Wait } from './calls.ts';
+import { keyRule } from './table.ts';
 
-export const watchRules: Readonly<Record<string, Rule>> = { signal: optionalSignal };
-export const callRules: Readonly<Record<string, Rule>> = { ...watchRules, timeoutMs: is.optional(is.number(0)) };
+export const watchRules: Readonly<Record<string, Rule>> = {
+  signal: optionalSignal,
+  prefix: is.optional(keyRule),
+  requireLeader: is.optional(is.boolean),
+};
+export const callRules: Readonly<Record<string, Rule>> = {
+  signal: optionalSignal,
+  timeoutMs: is.optional(is.number(0)),
+};
 export const exportRules: Readonly<Record<string, Rule>> = { ...callRules, local: is.optional(is.boolean) };
 
 /** An ignored option could leave a call waiting forever, so unknown ones are refused. @throws TypeError */

@@ -27,6 +27,22 @@ function* exportSteps(tables: Tables): Generator<void, Uint8Array> {
   return bytes;
 }
 
+/** The same bytes, encoded on demand. A consumer that never waits still leaves turns to other work. */
+export function streamTables(tables: Tables, clock: Clock, signal: AbortSignal | undefined): AsyncIterable<Uint8Array> {
+  const wait = signal === undefined ? {} : { signal };
+  throwIfAborted(wait);
+  return {
+    async *[Symbol.asyncIterator]() {
+      const turns = createTurns(clock, turnMs, 1);
+      for (const piece of snapshotPieces(tables)) {
+        throwIfAborted(wait);
+        yield piece;
+        if (turns.isOver()) await turns.next();
+      }
+    },
+  };
+}
+
 type ExportPieces = Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
 
 /** @throws RaftNodeError `RAFT_NODE_EXPORT_INVALID`, also if the pieces cannot be read */

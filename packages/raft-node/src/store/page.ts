@@ -29,6 +29,12 @@ export function pageWith(page: Page, key: string, value: string | undefined): Pa
   return [page.slice(0, cursor.start), value === undefined ? '' : encodeRow([key, value]), page.slice(end)].join('');
 }
 
+/** The length that a row takes in its page; 0 for an absent one. */
+export function rowLength(key: string, value: string | undefined): number {
+  if (value === undefined) return 0;
+  return encodeLength(key.length).length + key.length + encodeLength(value.length).length + value.length;
+}
+
 export function isOverfull(page: Page): boolean {
   let rows = 0;
   for (const cursor = new Cursor(page); cursor.next(); ) rows++;

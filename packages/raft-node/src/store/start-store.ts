@@ -14,8 +14,8 @@ export function startStore(
   dependencies?: StartRaftNodeDependencies,
 ): Promise<Store<RaftNodeWithMessenger>>;
 /**
- * Starts one replica of a store. Resolves when it listens, without waiting for other nodes: transactions and reads wait
- * for a leader.
+ * Starts one replica of a store. Resolves when it has applied its own log and listens, without waiting for other nodes:
+ * transactions and reads wait for a leader.
  *
  * @throws RaftNodeError as `startRaftNode`
  * @throws TransportError as `startRaftNode`

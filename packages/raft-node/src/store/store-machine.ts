@@ -1,8 +1,10 @@
-import { getHeapStatistics } from 'node:v8';
 import type { AppliedEntry, StateMachine, StateMachineRestore } from '../api/state-machine.ts';
+import { resumesAtCommit } from '../driver/resume.ts';
 import type { ReportProblem } from '../errors/report-problem.ts';
+import { type ChangeListener, ChangeListeners } from './change-listeners.ts';
 import { digestOf } from './digest.ts';
 import { decodeEntry, isTransaction, type StoreEntry } from './entry.ts';
+import { oldGenerationBytes } from './heap-limit.ts';
 import { noTables, rowsOf, type Tables, withWrites } from './rows.ts';
 import { SizeWarning } from './size.ts';
 import { SnapshotDecoder, snapshotPieces } from './snapshot.ts';
@@ -21,14 +23,15 @@ export class StoreMachine implements StateMachine {
   readonly hasImmutableSnapshots = true;
   #tables: Tables = noTables;
   #onApplied: ((entry: StoreEntry, isCommitted: boolean) => void) | undefined;
-  readonly #listeners = new Map<string, Set<() => void>>();
+  readonly #listeners = new ChangeListeners();
   readonly #report: ReportProblem;
   readonly #sizeWarning: SizeWarning;
   /** Whether a transaction or a snapshot has shown that the cluster runs a store. */
   #isStoreCluster = false;
   #skippedEntries = 0;
 
-  constructor(report: ReportProblem = () => {}, heapLimitBytes: number = getHeapStatistics().heap_size_limit) {
+  constructor(report: ReportProblem = () => {}, heapLimitBytes: number = oldGenerationBytes()) {
+    Object.assign(this, { [resumesAtCommit]: true });
     this.#report = report;
     this.#sizeWarning = new SizeWarning(heapLimitBytes, report);
   }
@@ -50,13 +53,9 @@ export class StoreMachine implements StateMachine {
     this.#onApplied = onApplied;
   }
 
-  /** Calls the listener when the table may have changed. @returns a function that removes it */
-  onChange(table: string, listener: () => void): () => void {
-    const listeners = this.#listeners.get(table) ?? new Set();
-    this.#listeners.set(table, listeners.add(listener));
-    return () => {
-      if (listeners.delete(listener) && listeners.size === 0) this.#listeners.delete(table);
-    };
+  /** Calls the listener when rows with the prefix may have changed. @returns a function that removes it */
+  onChange(table: string, listener: ChangeListener, prefix = ''): () => void {
+    return this.#listeners.add(table, prefix, listener);
   }
 
   apply({ data, index }: AppliedEntry): Uint8Array {
@@ -66,9 +65,10 @@ export class StoreMachine implements StateMachine {
     this.#isStoreCluster = true;
     const isCurrent = digestOf(entry.reads, rowsOf(this.#tables)) === entry.digest;
     if (isCurrent) {
+      const before = this.#tables;
       this.#tables = withWrites(this.#tables, entry.writes);
       this.#sizeWarning.onChanged(this.#tables, data.length);
-      for (const { table } of entry.writes) this.#notify(table);
+      for (const write of entry.writes) this.#listeners.notify(write, before);
     }
     this.#onApplied?.(entry, isCurrent);
     return isCurrent ? committed : conflicted;
@@ -89,16 +89,13 @@ export class StoreMachine implements StateMachine {
     return {
       add: (piece) => decoder.add(piece),
       finish: () => {
+        const before = this.#tables;
         this.#tables = decoder.finish();
         this.#isStoreCluster = true;
         this.#sizeWarning.onChanged(this.#tables, Number.POSITIVE_INFINITY);
-        for (const table of this.#listeners.keys()) this.#notify(table);
+        this.#listeners.notifyAll(before);
       },
     };
-  }
-
-  #notify(table: string): void {
-    for (const listener of this.#listeners.get(table) ?? []) listener();
   }
 
   /** No version of the store applies such an entry, so the replicas stay equal. */

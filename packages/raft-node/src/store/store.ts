@@ -1,12 +1,15 @@
 import type { Clock } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
-import type { Store, StoreCallOptions, StoreView, Transaction } from './api.ts';
+import type { Store, StoreCallOptions, StoreStopOptions, StoreView, Transaction } from './api.ts';
 import { callRules, checkOptions, exportRules, watchRules, withDeadline } from './call-options.ts';
-import { beforeWriting } from './calls.ts';
-import { exportTables } from './export.ts';
+import { beforeWriting, type Wait } from './calls.ts';
+import { Drain } from './drain.ts';
+import { exportTables, streamTables } from './export.ts';
+import { LeaderProbe } from './leader-probe.ts';
 import { rowsOf } from './rows.ts';
 import { sizeOf } from './size.ts';
 import type { StoreMachine } from './store-machine.ts';
+import { exportInPieces, type StreamingStore } from './stream-export.ts';
 import { definitionOf } from './table.ts';
 import { checkSynchronous, invalidTransaction, runRead } from './transaction.ts';
 import { Transactor, type TransactorSettings } from './transactor.ts';
@@ -26,9 +29,15 @@ export function createStore<Node extends RaftNode>(
   machine: StoreMachine,
   settings: TransactorSettings,
   clock: Clock,
-): Store<Node> {
+): Store<Node> & StreamingStore {
   const transactor = new Transactor(node, machine, settings, clock);
+  const drain = new Drain(node, clock);
+  const leader = new LeaderProbe(node, clock, settings.electionTimeoutTicks * settings.tickIntervalMs);
   let isInTransaction = false;
+
+  function call<Result>(options: StoreCallOptions | undefined, run: (wait: Wait) => Promise<Result>): Promise<Result> {
+    return withDeadline(clock, options, (wait) => drain.track(wait, () => run(wait)));
+  }
 
   /** A read that bypasses `tx` is not checked for conflicts, and a nested write would be repeated with each run. */
   function refuseInTransaction(name: string): void {
@@ -46,13 +55,13 @@ export function createStore<Node extends RaftNode>(
       }
     };
     checkOptions('transact', options, callRules);
-    return withDeadline(clock, options, (wait) => transactor.transact(guarded, wait));
+    return call(options, (wait) => transactor.transact(guarded, wait));
   }
 
   async function read<Result>(run: (view: StoreView) => Result, options?: StoreCallOptions): Promise<Result> {
     checkSynchronous('read', run);
     checkOptions('read', options, callRules);
-    await withDeadline(clock, options, (wait) => beforeWriting(node.readBarrier(wait)));
+    await call(options, (wait) => beforeWriting(node.readBarrier(wait)));
     return runRead(run, rowsOf(machine.tables));
   }
 
@@ -73,14 +82,19 @@ export function createStore<Node extends RaftNode>(
     },
     watch(table, options) {
       checkOptions('watch', options, watchRules);
-      return watchTable(node, machine, definitionOf(table), options?.signal);
+      return watchTable({ node, machine, leader }, definitionOf(table), options);
     },
     async export(options) {
       checkOptions('export', options, exportRules);
-      return withDeadline(clock, options, async (wait) => {
+      return call(options, async (wait) => {
         if (options?.local !== true) await beforeWriting(node.readBarrier(wait));
         return exportTables(machine.tables, clock, wait);
       });
+    },
+    async [exportInPieces](options) {
+      checkOptions('streamExport', options, exportRules);
+      if (options?.local !== true) await call(options, (wait) => beforeWriting(node.readBarrier(wait)));
+      return streamTables(machine.tables, clock, options?.signal);
     },
     status: () => ({
       ...sizeOf(machine.tables),
@@ -88,7 +102,7 @@ export function createStore<Node extends RaftNode>(
       ...transactor.calls,
       skippedEntries: machine.skippedEntries,
     }),
-    stop: () => node.stop(),
+    stop: (options?: StoreStopOptions) => drain.stop(options),
     [Symbol.asyncDispose]: () => node.stop(),
   };
 }

@@ -1,6 +1,9 @@
 import { emptySortedMap, type SortedMap, type SortedRange, sortedMapFloor, sortedMapRange } from '@streambus/runtime';
 import { isOverfull, type Page, type PageRow, pageWith, paginate, rowsOfPage, valueInPage } from './page.ts';
 
+/** The value of a deleted row is undefined. */
+export type RowChange = readonly [key: string, value: string | undefined];
+
 /**
  * The immutable rows of one table, as a sorted map of pages. With a tree node and two strings for each row, a million
  * rows would take three times the memory, and garbage collections would pause the node for tens of milliseconds.
@@ -62,16 +65,21 @@ export class TableRows {
   }
 
   /** The rows that differ from an earlier version, in key order. Only pages that have changed are read. */
-  *changesSince(earlier: TableRows): Generator<readonly [key: string, value: string | undefined], void, void> {
-    const oldRows = this.#rowsOfChangedPages(earlier, 'removed');
-    let old = oldRows.next();
-    for (const [key, value] of this.#rowsOfChangedPages(earlier, 'added')) {
-      for (; !old.done && old.value[0] < key; old = oldRows.next()) yield [old.value[0], undefined];
-      const oldValue = old.value?.[0] === key ? old.value[1] : undefined;
-      if (oldValue !== undefined) old = oldRows.next();
-      if (oldValue !== value) yield [key, value];
+  changesSince(earlier: TableRows): Generator<RowChange, void, void> {
+    return differences(this.#rowsOfChangedPages(earlier, 'removed'), this.#rowsOfChangedPages(earlier, 'added'));
+  }
+
+  /** {@link changesSince} within a range. It reads the changed pages or those of the range, whichever are fewer. */
+  *changesInRange(earlier: TableRows, { from = '', before }: SortedRange<string>): Generator<RowChange, void, void> {
+    const changedPages = this.#pages.changesSince(earlier.#pages)[Symbol.iterator]();
+    for (const _page of sortedMapRange(this.#pages, { from, before })) {
+      if (changedPages.next().done !== true) continue;
+      for (const change of this.changesSince(earlier)) {
+        if (change[0] >= from && (before === undefined || change[0] < before)) yield change;
+      }
+      return;
     }
-    for (; !old.done; old = oldRows.next()) yield [old.value[0], undefined];
+    yield* differences(earlier.scan({ from, before }), this.scan({ from, before }));
   }
 
   *#rowsOfChangedPages(earlier: TableRows, kind: 'added' | 'removed'): Generator<PageRow, undefined, void> {
@@ -84,4 +92,16 @@ export class TableRows {
   #pageOf(key: string): readonly [bound: string, page: Page] {
     return sortedMapFloor(this.#pages, key) ?? ['', ''];
   }
+}
+
+/** Both sequences are in key order. */
+function* differences(oldRows: Iterator<PageRow, void>, newRows: Iterable<PageRow>): Generator<RowChange, void, void> {
+  let old = oldRows.next();
+  for (const [key, value] of newRows) {
+    for (; !old.done && old.value[0] < key; old = oldRows.next()) yield [old.value[0], undefined];
+    const oldValue = !old.done && old.value[0] === key ? old.value[1] : undefined;
+    if (oldValue !== undefined) old = oldRows.next();
+    if (oldValue !== value) yield [key, value];
+  }
+  for (; !old.done; old = oldRows.next()) yield [old.value[0], undefined];
 }

@@ -104,7 +104,14 @@ interface ValueFormat {
   decode(stored: Stored): unknown;
 }
 
+/** A bundler may give each part of an application its own copy of this package, while they share one store. */
+const tableBrand = Symbol.for('@streambus/raft-node/Table');
+
 export class DefinedTable {
+  static {
+    Object.defineProperty(DefinedTable.prototype, tableBrand, { value: true });
+  }
+
   readonly name: string;
   readonly #format: ValueFormat;
 
@@ -137,7 +144,7 @@ export class DefinedTable {
   }
 }
 
-const tableRule: Rule = [(value) => value instanceof DefinedTable, 'a table of defineTable'];
+const tableRule: Rule = [(value) => isObject(value) && tableBrand in value, 'a table of defineTable'];
 
 /** @throws TypeError */
 export function definitionOf(table: Table<unknown, never>): DefinedTable {
@@ -207,7 +214,10 @@ function isSameValue(one: unknown, other: unknown): boolean {
 }
 
 function isPlain(value: unknown): value is Readonly<Record<PropertyKey, unknown>> {
-  return isObject(value) && [null, Object.prototype].includes(Object.getPrototypeOf(value));
+  if (!isObject(value)) return false;
+  const prototype: object | null = Object.getPrototypeOf(value);
+  // An object of another realm, as under Jest, has another `Object.prototype`.
+  return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
 const validationRule: Rule = [isObject, 'its result synchronously'];

@@ -8,6 +8,7 @@ import { Claims } from './claims.ts';
 import { digestOf } from './digest.ts';
 import { encodeEntry } from './entry.ts';
 import { type PendingAttempt, PendingWrites } from './pending-writes.ts';
+import { Quota } from './quota.ts';
 import { type Rows, rowsOf } from './rows.ts';
 import { Slots } from './slots.ts';
 import { isCommitted, type StoreMachine } from './store-machine.ts';
@@ -16,6 +17,7 @@ import { type Draft, runTransaction } from './transaction.ts';
 export interface TransactorSettings {
   readonly nodeId: number;
   readonly maxProposalBytes: number;
+  readonly maxBytes?: number | undefined;
   readonly tickIntervalMs: number;
   readonly electionTimeoutTicks: number;
 }
@@ -49,12 +51,14 @@ export class Transactor {
   readonly #pending = new PendingWrites();
   /** More could not be in the log at once, and one conflict would make all of them run again. */
   readonly #slots = new Slots(maxOutstanding);
+  readonly #quota: Quota | undefined;
   #lastId = 0;
 
   constructor(node: RaftNode, machine: StoreMachine, settings: TransactorSettings, clock: Clock) {
     this.#node = node;
     this.#machine = machine;
     this.#settings = settings;
+    this.#quota = settings.maxBytes === undefined ? undefined : new Quota(settings.maxBytes);
     // Enough for several round trips on most networks that suit the election timeout.
     const claimLifetimeMs = (settings.electionTimeoutTicks * settings.tickIntervalMs) / 2;
     this.#claims = new Claims(settings.nodeId, clock, claimLifetimeMs);
@@ -117,16 +121,21 @@ export class Transactor {
     if (entry.length > this.#settings.maxProposalBytes) {
       return this.#confirm(call, { ...attempt, writes: [], ending: { thrown: this.#tooLarge(attempt, entry.length) } });
     }
+    const admission = this.#quota?.admit(writes, this.#machine.tables, this.#pending.over(this.#committed));
+    if (admission?.verdict === 'exceeds') return this.#refuseGrowth(call, attempt, admission.error);
+    if (admission?.verdict === 'undecided') return allEnded([admission.until], call.wait).then(() => undefined);
     const delay = this.#delayOf(call, attempt);
     if (delay !== undefined) {
       await delay;
       return undefined;
     }
     const pending = this.#pending.add(writes, sources);
+    this.#quota?.reserve(pending, admission?.bytes ?? 0);
     let hasCommitted = false;
     try {
       hasCommitted = isCommitted(await this.#node.proposeOnce(entry, call.wait));
     } finally {
+      this.#quota?.release(pending);
       this.#pending.remove(pending, hasCommitted);
     }
     // The entry was appended after the call began, so applying it has the effect of a read barrier.
@@ -135,6 +144,18 @@ export class Transactor {
     if (!hasCommitted) call.conflicts++;
     call.yieldsUpTo = undefined;
     return hasCommitted ? attempt : undefined;
+  }
+
+  /** A node that lags may not have applied the deletions that have made room. */
+  async #refuseGrowth<Result>(
+    call: Call<Result>,
+    attempt: Attempt<Result>,
+    thrown: RaftNodeError,
+  ): Promise<Draft<Result> | undefined> {
+    if (call.isCaughtUp) return this.#confirm(call, { ...attempt, writes: [], ending: { thrown } });
+    await beforeWriting(this.#node.readBarrier(call.wait));
+    call.isCaughtUp = true;
+    return undefined;
   }
 
   /** What has to happen before a proposal makes sense; undefined if it does now. */

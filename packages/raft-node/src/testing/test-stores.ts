@@ -2,7 +2,8 @@ import { checkArgument, is } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
 import type { StateMachine } from '../api/state-machine.ts';
 import { resolveOptions } from '../driver/settings.ts';
-import type { Store } from '../store/api.ts';
+import { maxBytesRule } from '../start/options.ts';
+import type { StartStoreOptions, Store } from '../store/api.ts';
 import { createStore, withStoreDefaults } from '../store/store.ts';
 import { StoreMachine } from '../store/store-machine.ts';
 import { startTestCluster, type TestCluster, type TestClusterOptions } from './test-cluster.ts';
@@ -14,15 +15,19 @@ export interface TestStoreCluster extends TestCluster<StateMachine> {
 }
 
 /** Starts a cluster of stores in memory, and waits for its first leader. */
-export async function startTestStores(options: TestClusterOptions = {}): Promise<TestStoreCluster> {
-  checkArgument('options', options, is.object);
+export async function startTestStores(
+  given: TestClusterOptions & Pick<StartStoreOptions, 'maxBytes'> = {},
+): Promise<TestStoreCluster> {
+  checkArgument('options', given, is.object);
+  const { maxBytes, ...options } = given;
+  checkArgument('maxBytes', maxBytes, maxBytesRule);
   const { size, seed, messageDelayMs, storage, logger, ...nodeOptions } = options;
   const settings = resolveOptions({ ...nodeOptions, clusterId: 'test', nodeId: 1, members: [1], storage: 'memory' });
   const cluster = await startTestCluster(() => new StoreMachine(), withStoreDefaults(options));
   const stores = new WeakMap<RaftNode, Store<RaftNode>>();
   const store = (id: number): Store<RaftNode> => {
     const { node, machine } = cluster.member(id);
-    const found = stores.get(node) ?? createStore(node, machine, { ...settings, nodeId: id }, cluster.clock);
+    const found = stores.get(node) ?? createStore(node, machine, { ...settings, maxBytes, nodeId: id }, cluster.clock);
     stores.set(node, found);
     return found;
   };

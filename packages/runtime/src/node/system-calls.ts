@@ -47,8 +47,9 @@ export async function whenSystemCallsAreLoaded(): Promise<void> {
 
 async function load(): Promise<SystemCalls | undefined> {
   if (process.platform !== 'linux' || !architectures.includes(process.arch)) return undefined;
-  // An application's bundler accepts a missing package only where it sees the `catch`.
-  const koffi = (await import('koffi').catch(() => undefined))?.default;
+  // An application's bundler accepts a missing package only where it sees the `catch`. Next.js also needs the
+  // comment, which both webpack and Turbopack obey.
+  const koffi = (await import(/* webpackIgnore: true */ 'koffi').catch(() => undefined))?.default;
   if (koffi === undefined) return undefined;
   const library = koffi.load(null);
   const sendfile = library.func('int64_t sendfile(int socket, int file, _Inout_ int64_t *position, size_t count)');

@@ -106,13 +106,13 @@ class TransportMessenger implements Messenger {
     definition: RequestDefinition<Request, Response>,
     handler: MessengerHandler<Request, Response>,
   ): () => void {
-    this.#checkRequest(definition);
+    const own = this.#ownRequest(definition);
     checkArgument('handler', handler, is.function);
-    if (this.#handlers.has(definition))
+    if (this.#handlers.has(own))
       throw new TransportError('TRANSPORT_STATE', `request '${definition.name}' has a handler already`);
-    this.#handlers.set(definition, handler as MessengerHandler<unknown, unknown>);
+    this.#handlers.set(own, handler as MessengerHandler<unknown, unknown>);
     return () => {
-      if (this.#handlers.get(definition) === handler) this.#handlers.delete(definition);
+      if (this.#handlers.get(own) === handler) this.#handlers.delete(own);
     };
   }
 
@@ -122,10 +122,10 @@ class TransportMessenger implements Messenger {
     request: Request,
     options: CallOptions = noOptions,
   ): Promise<Response> {
-    this.#checkRequest(definition);
-    const payload = this.#prepare('request', to, definition, definition.request, request, options);
+    const own = this.#ownRequest(definition);
+    const payload = this.#prepare('request', to, own, own.request, request, options);
     try {
-      return (await this.#peer(to).exchange(definition).requester.request(payload, options)) as Response;
+      return (await this.#peer(to).exchange(own).requester.request(payload, options)) as Response;
     } catch (thrown) {
       this.#forgetIfUnknown(to);
       throw thrown;
@@ -183,9 +183,14 @@ class TransportMessenger implements Messenger {
     }
   }
 
-  #checkRequest(definition: AnyRequest): void {
-    if (this.#requests.has(definition)) return;
+  /**
+   * A bundler may copy a definition together with this package, which shows in the codec of its envelopes. Within one
+   * copy, a second definition of a name is a mistake, and may have other types.
+   */
+  #ownRequest(definition: AnyRequest): AnyRequest {
+    if (this.#requests.has(definition)) return definition;
     checkArgument('definition', definition, requestRule);
+    for (const own of this.#requests) if (own.name === definition.name && own.codec !== definition.codec) return own;
     const names = [...this.#requests].map(({ name }) => name);
     const advice = names.includes(definition.name)
       ? 'it has another definition with this name; pass the same object'

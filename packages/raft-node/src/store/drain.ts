@@ -1,0 +1,71 @@
+import { type Clock, type Deferred, defer, fallbackTo, is, isObject } from '@streambus/runtime';
+import type { RaftNode } from '../api/raft-node.ts';
+import { chooseHeir } from '../membership/membership-changes.ts';
+import type { StoreStopOptions } from './api.ts';
+import { checkOptions, withDeadline } from './call-options.ts';
+import { abortable, type Wait } from './calls.ts';
+
+const stopRules = { drainMs: is.optional(is.number(0)) };
+
+/** Counts the calls of a store, so that `stop` can let them finish. */
+export class Drain {
+  readonly #node: RaftNode;
+  readonly #clock: Clock;
+  #calls = 0;
+  #idle: Deferred<void> | undefined;
+  #draining: Promise<void> | undefined;
+
+  constructor(node: RaftNode, clock: Clock) {
+    this.#node = node;
+    this.#clock = clock;
+  }
+
+  /**
+   * A call that begins during the drain waits, and then finds the node stopped. An earlier refusal would fail a task of
+   * `whileLeader` before its signal aborts, and a caller that retries at once would starve the running calls.
+   */
+  async track<Result>(wait: Wait, call: () => Promise<Result>): Promise<Result> {
+    if (this.#draining !== undefined) await abortable(Promise.allSettled([this.#draining]), wait);
+    this.#calls++;
+    try {
+      return await call();
+    } finally {
+      if (--this.#calls === 0) this.#idle?.resolve();
+    }
+  }
+
+  async stop(options?: StoreStopOptions): Promise<void> {
+    const drainMs = drainMsOf(options);
+    if (drainMs === 0) return this.#node.stop();
+    this.#draining ??= this.#drain(drainMs);
+    return this.#draining;
+  }
+
+  async #drain(timeoutMs: number): Promise<void> {
+    const finishing = withDeadline(this.#clock, { timeoutMs }, async (wait) => {
+      this.#idle = defer();
+      if (this.#calls > 0) await abortable(this.#idle.promise, wait);
+      await handOver(this.#node, wait);
+    });
+    // Unfinished calls get their own errors, and without a handover the other nodes hold an election.
+    await finishing.catch(fallbackTo(undefined));
+    await this.#node.stop();
+  }
+}
+
+async function handOver(node: RaftNode, wait: Wait): Promise<void> {
+  const { nodeId, leader, members, progress } = node.status();
+  const isReachable = (id: number): boolean => progress.get(id)?.state === 'replicate';
+  const heir = chooseHeir([{ type: 'remove', id: nodeId }], { leader, members, progress, isReachable });
+  if (heir !== undefined) await node.transferLeadership(heir, wait);
+}
+
+/**
+ * Programs pass `stop` as a callback, where it gets a signal's name, an event or a result. So its argument is checked
+ * only if it looks like an attempt to set a time.
+ */
+function drainMsOf(options: StoreStopOptions | undefined): number {
+  if (!isObject(options) || !Object.keys(options).some((name) => /^(drain|timeoutMs$)/i.test(name))) return 0;
+  checkOptions('stop', options, stopRules);
+  return options.drainMs ?? 0;
+}
