@@ -57,7 +57,9 @@ export {
 export { type ReadSnapshotFileDependencies, readSnapshotFile } from './storage/read-snapshot-file.ts';
 export type {
   ExportOptions,
+  IndexRange,
   ListOptions,
+  LookupOptions,
   Row,
   StartStoreOptions,
   Store,
@@ -65,18 +67,22 @@ export type {
   StoreSize,
   StoreStatus,
   StoreStopOptions,
+  StoreTableOptions,
   StoreView,
   Transaction,
   WatchOptions,
 } from './store/api.ts';
 export { type FoundStoreOptions, foundStore } from './store/found-store.ts';
+export type { IndexValue } from './store/index-entry.ts';
 export { startStore } from './store/start-store.ts';
 export { streamExport } from './store/stream-export.ts';
 export {
   defineTable,
   type Table,
   type TableCodec,
+  type TableIndexOptions,
   type TableOptions,
   type TableSchema,
   type TableSchemaResult,
 } from './store/table.ts';
+export type { TableIndexes } from './store/table-index.ts';

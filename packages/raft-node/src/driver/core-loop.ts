@@ -26,6 +26,7 @@ import { SettledMembers } from '../membership/settled-members.ts';
 import type { ForwardMessage } from '../messages/forward-message.ts';
 import type { Refusal } from '../messages/introduction.ts';
 import type { PeerNetwork } from '../peers/peer-network.ts';
+import type { ProposalReview } from '../proposals/proposal-review.ts';
 import { ProposalRouter } from '../proposals/proposal-router.ts';
 import { createExchange } from '../snapshots/create-exchange.ts';
 import type { SnapshotExchange } from '../snapshots/snapshot-exchange.ts';
@@ -60,6 +61,7 @@ export interface CoreLoopDependencies extends AppliedStateDependencies {
   readonly directory: string | undefined;
   readonly isStrict: boolean;
   readonly report: ReportProblem;
+  readonly review?: ProposalReview | undefined;
   readonly random: Random;
   readonly thresholds: SnapshotThresholds;
   readonly maxWaitingReads: number;

@@ -34,6 +34,7 @@ import { createProblemReport, type ReportProblem } from '../errors/report-proble
 import { addressExchangeOf } from '../peers/address-exchange.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import { PendingProposals } from '../proposals/pending-proposals.ts';
+import { proposalReviews } from '../proposals/proposal-review.ts';
 import { ClientSession, type ProposalResponse } from '../sessions/client-session.ts';
 import { decodeEnvelope, encodeClose, encodeOpen, encodePlain, encodeStamped } from '../sessions/envelope.ts';
 import { OnceProposer } from '../sessions/propose-once.ts';
@@ -409,6 +410,7 @@ export class Replica implements RaftNode {
       raft,
       storage,
       machine: this.#machine,
+      review: proposalReviews.get(this.#dependencies.stateMachine),
       proposals: this.#proposals,
       clock,
       logger: this.#logger,

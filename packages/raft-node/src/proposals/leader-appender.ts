@@ -12,6 +12,7 @@ import {
 } from '@streambus/raft';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { CheckedChange } from '../messages/forward-message.ts';
+import type { ProposalReview } from './proposal-review.ts';
 
 /** The entries that proposals have become in the leader's log. */
 export interface Appended {
@@ -41,8 +42,9 @@ export class LeaderAppender {
     this.#isConnected = isConnected;
   }
 
-  propose(data: readonly Uint8Array[]): Appended | RaftNodeError {
-    return this.#append(data.length, () => this.#raft.propose(data));
+  propose(data: readonly Uint8Array[], review: ProposalReview | undefined): Appended | RaftNodeError {
+    const raft = this.#raft;
+    return this.#append(data.length, () => raft.propose(review?.(data, raft.term, raft.lastIndex + 1) ?? data));
   }
 
   change(change: CheckedChange): Appended | RaftNodeError {

@@ -7,12 +7,14 @@ import { FollowerWatch } from './follower-watch.ts';
 import { ForwardSender } from './forward-sender.ts';
 import { type Appended, LeaderAppender } from './leader-appender.ts';
 import type { PendingProposal, PendingProposals } from './pending-proposals.ts';
+import type { ProposalReview } from './proposal-review.ts';
 
 export interface ProposalRouterDependencies {
   readonly raft: Raft;
   readonly clock: Clock;
   readonly proposals: PendingProposals;
   readonly network: PeerNetwork | undefined;
+  readonly review?: ProposalReview | undefined;
   /** The timeout after which forwarded proposals or their response count as lost. */
   readonly responseTimeoutTicks: number;
   /** How long proposals wait while there is no known, reachable leader. */
@@ -74,7 +76,7 @@ export class ProposalRouter {
 
   /** Appends an empty entry if this node leads. */
   appendEmpty(): Appended | RaftNodeError {
-    return this.#parts.refusal() ?? this.#appends.propose([emptyBytes]);
+    return this.#parts.refusal() ?? this.#append([emptyBytes]);
   }
 
   onForward(from: NodeId, message: ForwardResponse | ForwardRequest): void {
@@ -178,7 +180,7 @@ export class ProposalRouter {
       return;
     }
     const change = run[0]?.change;
-    if (change === undefined) this.#place(run, this.#appends.propose(run.map(({ data }) => data)));
+    if (change === undefined) this.#place(run, this.#append(run.map(({ data }) => data)));
     else this.#appendChange(change, (appended) => this.#place(run, appended));
   }
 
@@ -199,7 +201,11 @@ export class ProposalRouter {
     const refused = refusalOf(from) ?? refusal();
     if (refused !== undefined) respond(refused);
     else if (request.type === 'change') this.#appendChange(request.change, respond);
-    else respond(this.#appends.propose(request.data));
+    else respond(this.#append(request.data));
+  }
+
+  #append(data: readonly Uint8Array[]): Appended | RaftNodeError {
+    return this.#appends.propose(data, this.#parts.review);
   }
 
   /**

@@ -73,10 +73,21 @@ export const maxBytesRule: Rule = is.optional(is.limit(1));
 
 export const readStoreOptions: OptionsReader<
   Omit<StartRaftNodeOptions, 'stateMachine'>,
-  Omit<StartSettings, 'stateMachine'> & { readonly maxBytes?: number | undefined }
+  Omit<StartSettings, 'stateMachine'> & {
+    readonly maxBytes?: number | undefined;
+    readonly tables?: readonly { readonly name: string }[] | undefined;
+    readonly expiryGraceMs?: number | undefined;
+  }
 > = defineOptions(
   'startStore',
-  () => z.strictObject({ ...startFields(), maxBytes: z.optional(z.custom<number>(...maxBytesRule)) }),
+  () =>
+    z.strictObject({
+      ...startFields(),
+      maxBytes: z.optional(z.custom<number>(...maxBytesRule)),
+      // The store checks these two.
+      tables: z.optional(z.custom<readonly { readonly name: string }[]>()),
+      expiryGraceMs: z.optional(z.custom<number>()),
+    }),
   invalidOptions,
 );
 

@@ -1,14 +1,22 @@
 import type { RaftNode } from '../api/raft-node.ts';
 import type { StartedRaftNode, StartRaftNodeOptions } from '../api/start-options.ts';
+import type { IndexValue } from './index-entry.ts';
 import type { Table } from './table.ts';
 
 /** The options of `startRaftNode`, without a state machine. `maxProposalBytes` limits the size of a transaction. */
-export interface StartStoreOptions extends Omit<StartRaftNodeOptions, 'stateMachine'> {
+export interface StartStoreOptions extends Omit<StartRaftNodeOptions, 'stateMachine'>, StoreTableOptions {
   /**
    * This node refuses a transaction that would grow `status().bytes` beyond this, with `RAFT_NODE_STORAGE_FULL`. Those
    * that do not grow it always pass. Concurrent transactions of other nodes can exceed the limit. Default: none.
    */
   readonly maxBytes?: number | undefined;
+}
+
+export interface StoreTableOptions {
+  /** The tables whose `indexes` and `expiresAt` this node maintains. Others need not be listed. Nodes may differ. */
+  readonly tables?: readonly Table<unknown, never>[] | undefined;
+  /** How long owners have to renew their rows after an election or a stall of the leader. Default 10,000. */
+  readonly expiryGraceMs?: number | undefined;
 }
 
 export interface StoreCallOptions {
@@ -80,6 +88,28 @@ export interface ListOptions {
   readonly reverse?: boolean | undefined;
 }
 
+/** Selects rows by an index, in the order of its values and then of keys. `limit` and `reverse` apply too. */
+export interface LookupOptions<Value = unknown, Name = string, Indexed = IndexValue> {
+  /** An index of the table's definition in the store's `tables`. Alone, it selects all rows of the index. */
+  readonly index?: Name | undefined;
+  /** `undefined` is refused, so that a missing value does not select all rows. */
+  readonly equals?: Indexed;
+  readonly range?: IndexRange<Indexed> | undefined;
+  /** The last row of the previous page, unchanged. The row need not exist any more. */
+  readonly cursor?: Row<Value> | undefined;
+}
+
+/** Values of an index. All given conditions apply, and select only values of their own type. */
+export interface IndexRange<Indexed = IndexValue> {
+  readonly prefix?: (Indexed extends string ? string : never) | undefined;
+  /** The lowest value, inclusive. */
+  readonly from?: Indexed | undefined;
+  /** Only values above this one. */
+  readonly after?: Indexed | undefined;
+  /** Only values below this one. */
+  readonly before?: Indexed | undefined;
+}
+
 export interface Row<Value> {
   readonly key: string;
   readonly value: Value;
@@ -89,8 +119,19 @@ export interface Row<Value> {
 export interface StoreView {
   /** @throws RaftNodeError `RAFT_NODE_VALUE_INVALID` if the table's schema or codec refuses the stored value */
   get<Value>(table: Table<Value, never>, key: string): Value | undefined;
-  /** Rows in the order of their keys. @throws RaftNodeError as {@link get} */
-  list<Value>(table: Table<Value, never>, options?: ListOptions): Row<Value>[];
+  /**
+   * Rows in the order of their keys, or of an index.
+   *
+   * @throws RaftNodeError as {@link get}; with an index, also if any row of the table cannot be indexed
+   */
+  list<
+    Value,
+    Indexes extends Readonly<Record<string, IndexValue>> = Readonly<Record<string, IndexValue>>,
+    Name extends keyof Indexes & string = keyof Indexes & string,
+  >(
+    table: Table<Value, never, Indexes>,
+    options?: ListOptions & LookupOptions<NoInfer<Value>, Name, NoInfer<Indexes>[Name]>,
+  ): Row<Value>[];
 }
 
 /** Reads and writes tables. It sees its own writes, and is valid until the transaction's function returns. */

@@ -1,4 +1,5 @@
 import type { Clock } from '@streambus/runtime';
+import { lookupMarker } from './condition.ts';
 import type { StoreEntry } from './entry.ts';
 import { isInRange, type Reads, type Write } from './rows.ts';
 import { rowId } from './transaction.ts';
@@ -109,7 +110,9 @@ class NodeClaims {
   }
 
   covers(write: Write, upTo: number): boolean {
-    for (const { number } of this.#byRow.get(rowId(write)) ?? []) if (number <= upTo) return true;
+    for (const row of [write, lookupMarker(write.table)]) {
+      for (const { number } of this.#byRow.get(rowId(row)) ?? []) if (number <= upTo) return true;
+    }
     for (const { number, reads } of this.#withRanges) {
       if (number <= upTo && reads.ranges.some((range) => isInRange(write, range))) return true;
     }

@@ -2,7 +2,7 @@ import { createHash, type Hash, hash } from 'node:crypto';
 import { FieldWriter } from './fields.ts';
 import type { Reads, Rows } from './rows.ts';
 
-const digestBytes = 16;
+export const digestBytes = 16;
 
 /** A large range is hashed in pieces of this size, so that it is never copied as a whole. */
 const pieceBytes = 64 * 1024;
@@ -37,4 +37,10 @@ export function digestOf({ keys, ranges }: Reads, rows: Rows): string {
   }
   const digest = stream?.update(fields.bytes).digest('binary') ?? hash('sha256', fields.bytes, 'binary');
   return digest.slice(0, digestBytes);
+}
+
+/** A digest of another length cannot match, which spares the scan of the ranges. */
+export function hasDigest(reads: Reads, rows: Rows, digest: string): boolean {
+  if (digest.length === digestBytes) return digestOf(reads, rows) === digest;
+  return digest === '' && reads.keys.length === 0 && reads.ranges.length === 0;
 }

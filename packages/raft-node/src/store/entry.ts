@@ -1,3 +1,4 @@
+import { VarintReader } from '../bytes/varint.ts';
 import { FieldReader, FieldWriter } from './fields.ts';
 import type { KeyRange, Reads, Write } from './rows.ts';
 
@@ -48,6 +49,16 @@ export function encodeEntry({ origin, id, conflicts, reads, digest, writes }: St
 /** Whether a store of any version has written the entry. */
 export function isTransaction(bytes: Uint8Array): boolean {
   return new FieldReader(bytes).varint() === marker;
+}
+
+/** Whether the first key is the marker of an index lookup. It is much faster than decoding the entry. */
+export function hasLookups(bytes: Uint8Array): boolean {
+  const fields = new VarintReader(bytes, 0);
+  if (fields.varint() !== marker || fields.varint() !== version) return false;
+  // These are the origin, the id and the conflicts.
+  for (let skipped = 0; skipped < 3; skipped++) fields.varint();
+  const keys = fields.varint();
+  return keys > 0 && fields.varint() === 0;
 }
 
 /** @throws Error for any other format. A replica that skipped the entry would diverge, so this stops the node */

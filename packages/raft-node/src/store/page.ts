@@ -48,8 +48,10 @@ export function paginate(rows: readonly PageRow[]): [firstKey: string, page: Pag
     const middle = rows.length >>> 1;
     return [...paginate(rows.slice(0, middle)), ...paginate(rows.slice(middle))];
   }
-  // The key may be a slice, which would keep the whole of an old page alive.
-  const firstKey = Buffer.from(rows[0]?.[0] ?? '').toString();
+  // The key may be a slice, which would keep the whole of an old page alive. That of an index may not survive UTF-8.
+  const key = rows[0]?.[0] ?? '';
+  const encoding = key.isWellFormed() ? 'utf8' : 'utf16le';
+  const firstKey = Buffer.from(key, encoding).toString(encoding);
   return [[firstKey, rows.map(encodeRow).join('')]];
 }
 

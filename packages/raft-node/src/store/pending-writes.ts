@@ -1,6 +1,8 @@
 import { type Deferred, defer } from '@streambus/runtime';
+import type { AttemptId } from './condition.ts';
 import { digestOf } from './digest.ts';
 import type { Reads, Rows, Write } from './rows.ts';
+import { UncommittedEntries } from './uncommitted-entries.ts';
 import { WriteLayer } from './write-layer.ts';
 
 interface PendingWrite extends Write {
@@ -37,6 +39,17 @@ export class PendingAttempt {
  */
 export class PendingWrites {
   readonly #layer = new WriteLayer<PendingWrite>();
+  readonly #attempts = new Map<PendingAttempt, AttemptId>();
+  /** It includes writes that later ones have replaced, because those may fail. */
+  readonly entries: UncommittedEntries = new UncommittedEntries(() =>
+    [...this.#attempts.keys()].flatMap(({ writes }) => writes),
+  );
+
+  writersOf(tables: readonly string[]): AttemptId[] {
+    const ids: AttemptId[] = [];
+    for (const [{ writes }, id] of this.#attempts) if (writes.some(({ table }) => tables.includes(table))) ids.push(id);
+    return ids;
+  }
 
   over(committed: Rows): Rows {
     return this.#layer.over(committed);
@@ -49,15 +62,23 @@ export class PendingWrites {
     return { digest: digestOf(reads, rows), sources: [...sources] };
   }
 
-  add(writes: readonly Write[], sources: readonly PendingAttempt[]): PendingAttempt {
+  add(id: AttemptId, writes: readonly Write[], sources: readonly PendingAttempt[]): PendingAttempt {
     const attempt = new PendingAttempt(writes);
-    for (const write of attempt.writes) this.#layer.add(write);
+    this.#attempts.set(attempt, id);
+    for (const write of attempt.writes) {
+      this.#layer.add(write);
+      this.entries.add(write);
+    }
     for (const source of sources) source.dependents.push(attempt);
     return attempt;
   }
 
   remove(attempt: PendingAttempt, isCommitted: boolean): void {
-    for (const write of attempt.writes) this.#layer.remove(write);
+    this.#attempts.delete(attempt);
+    for (const write of attempt.writes) {
+      this.#layer.remove(write);
+      this.entries.remove(write);
+    }
     const doomed = isCommitted ? [] : [...attempt.dependents];
     for (let next = doomed.pop(); next !== undefined; next = doomed.pop()) {
       if (next.isDoomed) continue;

@@ -5,8 +5,10 @@ import { createProblemReport } from '../errors/report-problem.ts';
 import { readStartDependencies, readStoreOptions } from '../start/options.ts';
 import { startNode } from '../start/start-raft-node.ts';
 import type { StartStoreOptions, Store } from './api.ts';
+import { Indexer } from './indexer.ts';
 import { createStore, withStoreDefaults } from './store.ts';
 import { StoreMachine } from './store-machine.ts';
+import { checkTableSettings } from './table.ts';
 
 /** Starts a replica whose `node.messenger` carries the application's `channels` on the node's own connections. */
 export function startStore(
@@ -24,8 +26,11 @@ export function startStore(options: StartStoreOptions, dependencies?: StartRaftN
 export async function startStore(options: StartStoreOptions, dependencies?: StartRaftNodeDependencies): Promise<Store> {
   checkArgument('options', options, is.object);
   const settings = readStoreOptions(options);
+  checkTableSettings('startStore', settings.tables, settings.expiryGraceMs);
   const environment = readStartDependencies(dependencies);
   const stateMachine = new StoreMachine(createProblemReport(settings.logger, settings.nodeId, settings.clusterId));
   const node = await startNode('startStore', { ...withStoreDefaults(settings), stateMachine }, environment);
-  return createStore(node, stateMachine, settings, environment.clock);
+  const indexer = new Indexer(node, stateMachine, environment.clock, settings.tables);
+  await indexer.catchUp();
+  return createStore(node, stateMachine, settings, environment.clock, indexer);
 }

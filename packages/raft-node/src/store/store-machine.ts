@@ -1,8 +1,11 @@
 import type { AppliedEntry, StateMachine, StateMachineRestore } from '../api/state-machine.ts';
 import { resumesAtCommit } from '../driver/resume.ts';
 import type { ReportProblem } from '../errors/report-problem.ts';
+import { proposalReviews } from '../proposals/proposal-review.ts';
+import { Certifier } from './certifier.ts';
 import { type ChangeListener, ChangeListeners } from './change-listeners.ts';
-import { digestOf } from './digest.ts';
+import { hasCondition } from './condition.ts';
+import { hasDigest } from './digest.ts';
 import { decodeEntry, isTransaction, type StoreEntry } from './entry.ts';
 import { oldGenerationBytes } from './heap-limit.ts';
 import { noTables, rowsOf, type Tables, withWrites } from './rows.ts';
@@ -29,10 +32,15 @@ export class StoreMachine implements StateMachine {
   /** Whether a transaction or a snapshot has shown that the cluster runs a store. */
   #isStoreCluster = false;
   #skippedEntries = 0;
+  readonly #certifier = new Certifier();
+  #lastIndex = 0;
+  #uncertifiedTerm = 0;
+  #restores = 0;
 
   constructor(report: ReportProblem = () => {}, heapLimitBytes: number = oldGenerationBytes()) {
     Object.assign(this, { [resumesAtCommit]: true });
     this.#report = report;
+    proposalReviews.set(this, (proposals, term, firstIndex) => this.reviewProposals(proposals, term, firstIndex));
     this.#sizeWarning = new SizeWarning(heapLimitBytes, report);
   }
 
@@ -48,6 +56,29 @@ export class StoreMachine implements StateMachine {
     return this.#tables;
   }
 
+  get report(): ReportProblem {
+    return this.#report;
+  }
+
+  /** A log index that {@link tables} includes: that of the last applied transaction. */
+  get lastIndex(): number {
+    return this.#lastIndex;
+  }
+
+  /** The last term whose leader has appended a condition without checking it, as 0.3.0 does; 0 if there is none. */
+  get uncertifiedTerm(): number {
+    return this.#uncertifiedTerm;
+  }
+
+  /** How often a snapshot has replaced the tables. */
+  get restores(): number {
+    return this.#restores;
+  }
+
+  reviewProposals(proposals: readonly Uint8Array[], term: number, firstIndex: number): readonly Uint8Array[] {
+    return this.#certifier.review(proposals, term, firstIndex);
+  }
+
   /** Sets the one observer of applied entries. */
   observe(onApplied: (entry: StoreEntry, isCommitted: boolean) => void): void {
     this.#onApplied = onApplied;
@@ -58,12 +89,14 @@ export class StoreMachine implements StateMachine {
     return this.#listeners.add(table, prefix, listener);
   }
 
-  apply({ data, index }: AppliedEntry): Uint8Array {
+  apply({ data, index, term }: AppliedEntry): Uint8Array {
     // A log that begins with foreign entries is another application's data, which the next snapshot would delete.
     if (this.#isStoreCluster && !isTransaction(data)) return this.#skip(index);
     const entry = decodeEntry(data);
     this.#isStoreCluster = true;
-    const isCurrent = digestOf(entry.reads, rowsOf(this.#tables)) === entry.digest;
+    this.#lastIndex = index;
+    if (hasCondition(entry)) this.#uncertifiedTerm = term;
+    const isCurrent = hasDigest(entry.reads, rowsOf(this.#tables), entry.digest);
     if (isCurrent) {
       const before = this.#tables;
       this.#tables = withWrites(this.#tables, entry.writes);
@@ -91,6 +124,7 @@ export class StoreMachine implements StateMachine {
       finish: () => {
         const before = this.#tables;
         this.#tables = decoder.finish();
+        this.#restores++;
         this.#isStoreCluster = true;
         this.#sizeWarning.onChanged(this.#tables, Number.POSITIVE_INFINITY);
         this.#listeners.notifyAll(before);

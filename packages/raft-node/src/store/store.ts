@@ -1,10 +1,12 @@
 import type { Clock } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
-import type { Store, StoreCallOptions, StoreStopOptions, StoreView, Transaction } from './api.ts';
+import type { Store, StoreCallOptions, StoreStopOptions, StoreTableOptions, StoreView, Transaction } from './api.ts';
 import { callRules, checkOptions, exportRules, watchRules, withDeadline } from './call-options.ts';
-import { beforeWriting, type Wait } from './calls.ts';
+import { abortable, beforeWriting, type Wait } from './calls.ts';
 import { Drain } from './drain.ts';
+import { startExpiry } from './expiry.ts';
 import { exportTables, streamTables } from './export.ts';
+import { Indexer } from './indexer.ts';
 import { LeaderProbe } from './leader-probe.ts';
 import { rowsOf } from './rows.ts';
 import { sizeOf } from './size.ts';
@@ -27,10 +29,12 @@ export function withStoreDefaults<Options extends { readonly waitsForOutcome?: b
 export function createStore<Node extends RaftNode>(
   node: Node,
   machine: StoreMachine,
-  settings: TransactorSettings,
+  settings: TransactorSettings & StoreTableOptions,
   clock: Clock,
+  indexer: Indexer = new Indexer(node, machine, clock, settings.tables),
 ): Store<Node> & StreamingStore {
-  const transactor = new Transactor(node, machine, settings, clock);
+  const transactor = new Transactor(node, machine, settings, clock, indexer);
+  startExpiry({ node, indexer, transactor, settings, clock, report: machine.report });
   const drain = new Drain(node, clock);
   const leader = new LeaderProbe(node, clock, settings.electionTimeoutTicks * settings.tickIntervalMs);
   let isInTransaction = false;
@@ -61,8 +65,12 @@ export function createStore<Node extends RaftNode>(
   async function read<Result>(run: (view: StoreView) => Result, options?: StoreCallOptions): Promise<Result> {
     checkSynchronous('read', run);
     checkOptions('read', options, callRules);
-    await call(options, (wait) => beforeWriting(node.readBarrier(wait)));
-    return runRead(run, rowsOf(machine.tables));
+    await call(options, async (wait) => {
+      await beforeWriting(node.readBarrier(wait));
+      const indexing = indexer.catchUp();
+      if (indexing !== undefined) await abortable(indexing, wait);
+    });
+    return runRead(run, rowsOf(machine.tables), indexer.committed);
   }
 
   return {
@@ -70,7 +78,7 @@ export function createStore<Node extends RaftNode>(
     local: createView(() => {
       refuseInTransaction('local');
       return rowsOf(machine.tables);
-    }),
+    }, indexer.committed),
     // A nested call throws instead of rejecting, so that the enclosing transaction fails.
     transact(run, options) {
       refuseInTransaction('transact');

@@ -13,7 +13,9 @@ import {
 import * as z from 'zod/mini';
 import { invalidOptions, RaftNodeError } from '../errors/errors.ts';
 import { asBuffer } from './fields.ts';
+import type { IndexValue } from './index-entry.ts';
 import type { Stored } from './rows.ts';
+import { indexesRule, rowFunctionRule, TableIndex, type TableIndexes } from './table-index.ts';
 
 /** Converts the values of a table to bytes and back, synchronously. Replicas store the bytes and never call it. */
 export interface TableCodec<Value, Input = Value> {
@@ -52,11 +54,27 @@ export interface TableOptions<Value, Input = Value> {
   readonly codec?: TableCodec<Value, Input> | undefined;
 }
 
+/**
+ * Functions of a row's value, which must depend on nothing else. They take effect on nodes that have the table in their
+ * option `tables`. `set` refuses a value for which one of them throws.
+ */
+export interface TableIndexOptions<Value, Indexes = TableIndexes<Value>> {
+  /** For lookups with `list`. Each node builds them from its rows, so adding or changing one needs no migration. */
+  readonly indexes?: (Indexes & TableIndexes<Value>) | undefined;
+  /**
+   * The Unix time in milliseconds after which the leader deletes the row, or `undefined` or `null` to keep it. Reads
+   * return the row until it is deleted. To renew it, `set` a later time.
+   */
+  readonly expiresAt?: ((row: Value) => number | undefined | null) | undefined;
+}
+
 /** A sorted map from strings to values, in any store. Reads return `Value`, and writes take `Input`. */
-export interface Table<Value, Input = Value> {
+export interface Table<Value, Input = Value, Indexes = Readonly<Record<string, IndexValue>>> {
   readonly name: string;
   /** For type inference only. It is absent at run time. */
   readonly types?: (input: Input) => Value;
+  /** For type inference only, too: the type of each index's values. */
+  readonly indexTypes?: Indexes;
 }
 
 /** A lone surrogate would not survive UTF-8. */
@@ -73,30 +91,34 @@ const schemaRule: Rule = [
   'a Standard Schema, such as one of zod, valibot or arktype',
 ];
 
-const readOptions: OptionsReader<TableOptions<unknown>> = defineOptions(
+const readOptions: OptionsReader<TableOptions<unknown> & TableIndexOptions<unknown>> = defineOptions(
   'defineTable',
   () =>
     z.strictObject({
       name: z.custom<string>((name) => name !== '' && keyRule[0](name), 'a non-empty string without lone surrogates'),
       schema: z.optional(z.custom<TableSchema<unknown>>(...schemaRule)),
       codec: z.optional(z.custom<TableCodec<unknown>>(...is.withMethods('a codec', 'encode', 'decode'))),
+      indexes: z.optional(z.custom<TableIndexes<unknown>>(...indexesRule)),
+      expiresAt: z.optional(z.custom<(row: unknown) => number>(...rowFunctionRule)),
     }),
   invalidOptions,
 );
 
 /**
- * Describes a table. Nothing has to be created or registered: a table exists while it has rows. Without a codec its
+ * Describes a table. Nothing has to be created: a table exists while it has rows. Without a codec its
  * values are JSON, and a value that JSON would alter, such as a Date, a Map or NaN, is refused. As in any JSON, a
  * property that is `undefined` is omitted, and -0 becomes 0.
  *
  * @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID`
  */
-export function defineTable<Value = unknown, Input = Value>(options: TableOptions<Value, Input>): Table<Value, Input> {
-  const { name, schema, codec } = readOptions(options);
+export function defineTable<Value = unknown, Input = Value, Indexes extends TableIndexes<never> = TableIndexes<Value>>(
+  options: TableOptions<Value, Input> & TableIndexOptions<Value, Indexes>,
+): Table<Value, Input, { readonly [Name in keyof Indexes]: NonNullable<ReturnType<Indexes[Name]>> }> {
+  const { name, schema, codec, ...functions } = readOptions(options as TableOptions<unknown>);
   if (schema !== undefined && codec !== undefined) {
     throw invalidOptions(`table "${name}" has a schema and a codec; it must have at most one of them`);
   }
-  return new DefinedTable(name, codec === undefined ? jsonFormat(schema) : codecFormat(codec));
+  return new DefinedTable(name, codec === undefined ? jsonFormat(schema) : codecFormat(codec), functions);
 }
 
 interface ValueFormat {
@@ -113,11 +135,20 @@ export class DefinedTable {
   }
 
   readonly name: string;
+  readonly indexes: ReadonlyMap<string, TableIndex>;
+  readonly expiry: TableIndex | undefined;
+  /** {@link indexes} and {@link expiry}. */
+  readonly allIndexes: readonly TableIndex[];
   readonly #format: ValueFormat;
 
-  constructor(name: string, format: ValueFormat) {
+  constructor(name: string, format: ValueFormat, { indexes = {}, expiresAt }: TableIndexOptions<unknown>) {
     this.name = name;
     this.#format = format;
+    this.indexes = new Map(
+      Object.entries(indexes).map(([index, select]) => [index, new TableIndex(name, index, select)]),
+    );
+    this.expiry = expiresAt && new TableIndex(name, undefined, expiresAt);
+    this.allIndexes = [...this.indexes.values(), ...(this.expiry === undefined ? [] : [this.expiry])];
   }
 
   /** @throws RaftNodeError `RAFT_NODE_VALUE_INVALID` */
@@ -138,6 +169,13 @@ export class DefinedTable {
     }
   }
 
+  /** One row that cannot be indexed would fail all lookups. @throws RaftNodeError `RAFT_NODE_VALUE_INVALID` */
+  checkIndexable(key: string, stored: Stored): void {
+    if (this.allIndexes.length === 0) return;
+    const row = this.decode(key, stored);
+    for (const index of this.allIndexes) index.entryOf(key, row);
+  }
+
   #invalid(action: string, key: string, cause: unknown): RaftNodeError {
     const message = `cannot ${action} key ${JSON.stringify(key)} of table "${this.name}": ${toError(cause).message}`;
     return new RaftNodeError('RAFT_NODE_VALUE_INVALID', message, { cause });
@@ -150,6 +188,17 @@ const tableRule: Rule = [(value) => isObject(value) && tableBrand in value, 'a t
 export function definitionOf(table: Table<unknown, never>): DefinedTable {
   checkArgument('table', table, tableRule);
   return table as DefinedTable;
+}
+
+/** Checks the options of a store for indexes and expiry. @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID` */
+export function checkTableSettings(what: string, tables: unknown = [], expiryGraceMs: unknown = 0): void {
+  if (!Array.isArray(tables) || !Array.from(tables).every(tableRule[0]))
+    throw invalidOptions(`tables of ${what} must be an array of results of defineTable`);
+  const names = tables.map(({ name }: DefinedTable) => name);
+  const repeated = names.find((name, at) => names.indexOf(name) < at);
+  if (repeated !== undefined) throw invalidOptions(`tables of ${what} has the name "${repeated}" twice`);
+  const [isDuration, duration] = is.integer(0);
+  if (!isDuration(expiryGraceMs)) throw invalidOptions(`expiryGraceMs of ${what} must be ${duration}`);
 }
 
 /** Reads return undefined for an absent row, so no row may have that value. */

@@ -1,8 +1,10 @@
 import { checkArgument, is, isObject, isPromise } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { StoreView, Transaction } from './api.ts';
+import type { Indexes } from './lookup.ts';
 import type { KeyRange, Reads, RowKey, Rows, Write } from './rows.ts';
 import { definitionOf, keyRule } from './table.ts';
+import { UncommittedEntries } from './uncommitted-entries.ts';
 import { createView } from './view.ts';
 import { WriteLayer } from './write-layer.ts';
 
@@ -19,19 +21,28 @@ export interface Draft<Result> {
  *
  * @throws RaftNodeError `RAFT_NODE_TRANSACTION_INVALID` if it returns a promise
  */
-export function runTransaction<Result>(run: (tx: Transaction) => Result, base: Rows): Draft<Result> {
+export function runTransaction<Result>(
+  run: (tx: Transaction) => Result,
+  base: Rows,
+  { tables, layers }: Indexes,
+): Draft<Result> {
   const writes = new WriteLayer<Write>();
   const rows = writes.over(base);
   const keys = new Map<string, RowKey>();
+  const markers: RowKey[] = [];
   const ranges: KeyRange[] = [];
+  const entries = new UncommittedEntries(() => writes.toArray());
   let isOpen = true;
   const openRows = (): Rows => {
     if (!isOpen) throw usedLate('transact');
     return rows;
   };
-  const { get, list } = createView(openRows, {
+  const indexes = { tables, layers: [...layers, entries] };
+  const { get, list } = createView(openRows, indexes, {
     onKey(read) {
-      if (writes.get(read.table, read.key) === undefined) keys.set(rowId(read), read);
+      if (read.table === '') {
+        if (!markers.some(({ key }) => key === read.key)) markers.push(read);
+      } else if (writes.get(read.table, read.key) === undefined) keys.set(rowId(read), read);
     },
     onRange: (range) => ranges.push(range),
   });
@@ -42,7 +53,15 @@ export function runTransaction<Result>(run: (tx: Transaction) => Result, base: R
       openRows();
       const definition = definitionOf(table);
       checkArgument('key', key, keyRule);
-      writes.add({ table: definition.name, key, value: definition.encode(key, value) });
+      const { name, expiry } = definition;
+      if (expiry !== undefined && tables.get(name)?.definition.expiry === undefined)
+        throw new TypeError(
+          `table "${name}" has expiresAt, which takes effect only if it is in the store's option tables`,
+        );
+      const write = { table: name, key, value: definition.encode(key, value) };
+      definition.checkIndexable(key, write.value);
+      writes.add(write);
+      entries.add(write);
     },
     delete(table, key) {
       openRows();
@@ -55,21 +74,21 @@ export function runTransaction<Result>(run: (tx: Transaction) => Result, base: R
   try {
     result = run(tx);
   } catch (thrown) {
-    return { reads: { keys: [...keys.values()], ranges }, writes: [], ending: { thrown } };
+    return { reads: { keys: [...markers, ...keys.values()], ranges }, writes: [], ending: { thrown } };
   } finally {
     isOpen = false;
   }
   refusePromise('transact', result);
-  return { reads: { keys: [...keys.values()], ranges }, writes: writes.toArray(), ending: { result } };
+  return { reads: { keys: [...markers, ...keys.values()], ranges }, writes: writes.toArray(), ending: { result } };
 }
 
 /** Runs the function of `read`. @throws RaftNodeError `RAFT_NODE_TRANSACTION_INVALID` if it returns a promise */
-export function runRead<Result>(run: (view: StoreView) => Result, rows: Rows): Result {
+export function runRead<Result>(run: (view: StoreView) => Result, rows: Rows, indexes: Indexes): Result {
   let isOpen = true;
   const view = createView(() => {
     if (!isOpen) throw usedLate('read');
     return rows;
-  });
+  }, indexes);
   try {
     const result = run(view);
     refusePromise('read', result);

@@ -5,8 +5,10 @@ import { maxOutstanding } from '../sessions/shared-session.ts';
 import type { Transaction } from './api.ts';
 import { abortable, beforeWriting, throwIfAborted, type Wait } from './calls.ts';
 import { Claims } from './claims.ts';
+import { lookedUpTables, withCondition, withWholeTables } from './condition.ts';
 import { digestOf } from './digest.ts';
-import { encodeEntry } from './entry.ts';
+import { encodeEntry, type StoreEntry } from './entry.ts';
+import type { Indexer } from './indexer.ts';
 import { type PendingAttempt, PendingWrites } from './pending-writes.ts';
 import { Quota } from './quota.ts';
 import { type Rows, rowsOf } from './rows.ts';
@@ -40,6 +42,8 @@ interface Call<Result> {
 interface Attempt<Result> extends Draft<Result> {
   readonly digest: string;
   readonly sources: readonly PendingAttempt[];
+  /** The tables of its index lookups, unless the digest covers all their rows. */
+  readonly lookedUp: readonly string[];
 }
 
 /** Runs the transactions of one node, with optimistic concurrency control. */
@@ -47,6 +51,7 @@ export class Transactor {
   readonly #node: RaftNode;
   readonly #machine: StoreMachine;
   readonly #settings: TransactorSettings;
+  readonly #indexer: Indexer;
   readonly #claims: Claims;
   readonly #pending = new PendingWrites();
   /** More could not be in the log at once, and one conflict would make all of them run again. */
@@ -54,7 +59,8 @@ export class Transactor {
   readonly #quota: Quota | undefined;
   #lastId = 0;
 
-  constructor(node: RaftNode, machine: StoreMachine, settings: TransactorSettings, clock: Clock) {
+  constructor(node: RaftNode, machine: StoreMachine, settings: TransactorSettings, clock: Clock, indexer: Indexer) {
+    this.#indexer = indexer;
     this.#node = node;
     this.#machine = machine;
     this.#settings = settings;
@@ -83,6 +89,8 @@ export class Transactor {
     };
     try {
       for (;;) {
+        const indexing = this.#indexer.catchUp();
+        if (indexing !== undefined) await abortable(indexing, wait);
         throwIfAborted(wait);
         const attempt = this.#attempt(call);
         const final = await (attempt.writes.length > 0 ? this.#commit(call, attempt) : this.#confirm(call, attempt));
@@ -102,22 +110,38 @@ export class Transactor {
 
   #attempt<Result>({ run }: Call<Result>): Attempt<Result> {
     const committed = this.#committed;
-    const { reads, writes, ending } = runTransaction(run, this.#pending.over(committed));
+    const indexes = { tables: this.#indexer.tables, layers: [this.#pending.entries] };
+    const draft = runTransaction(run, this.#pending.over(committed), indexes);
+    const { writes, ending } = draft;
+    const tables = lookedUpTables(draft.reads);
+    const scans = tables.length > 0 && writes.length > 0 && !this.#leaderCertifies();
+    const reads = scans ? withWholeTables(draft.reads) : draft.reads;
     const { digest, sources } = this.#pending.inspect(reads, committed);
-    return { reads, writes, ending, digest, sources };
+    return { reads, writes, ending, digest, sources, lookedUp: scans ? [] : tables };
+  }
+
+  /** Each leader is assumed to, until it has appended a condition unchecked. That entry only conflicts. */
+  #leaderCertifies(): boolean {
+    const { uncertifiedTerm } = this.#machine;
+    return uncertifiedTerm === 0 || uncertifiedTerm !== this.#node.status().term;
+  }
+
+  /** It must be called in the same turn as the function, because the condition describes the state that it has read. */
+  #encode(entry: StoreEntry, lookedUp: readonly string[]): Uint8Array {
+    if (lookedUp.length === 0) return encodeEntry(entry);
+    const after = this.#machine.lastIndex;
+    const bytes = encodeEntry(withCondition(entry, { after, except: this.#pending.writersOf(lookedUp) }));
+    if (bytes.length <= this.#settings.maxProposalBytes) return bytes;
+    // Whether a transaction is too large must not depend on the load. A stricter condition costs only a retry.
+    return encodeEntry(withCondition(entry, { after, except: [] }));
   }
 
   /** @returns the draft that ends the call; undefined if the function must run again */
   async #commit<Result>(call: Call<Result>, attempt: Attempt<Result>): Promise<Draft<Result> | undefined> {
     const { reads, digest, writes, sources } = attempt;
-    const entry = encodeEntry({
-      origin: this.#settings.nodeId,
-      id: call.id,
-      conflicts: call.conflicts,
-      reads,
-      digest,
-      writes,
-    });
+    const { id, conflicts } = call;
+    const origin = this.#settings.nodeId;
+    const entry = this.#encode({ origin, id, conflicts, reads, digest, writes }, attempt.lookedUp);
     if (entry.length > this.#settings.maxProposalBytes) {
       return this.#confirm(call, { ...attempt, writes: [], ending: { thrown: this.#tooLarge(attempt, entry.length) } });
     }
@@ -129,7 +153,7 @@ export class Transactor {
       await delay;
       return undefined;
     }
-    const pending = this.#pending.add(writes, sources);
+    const pending = this.#pending.add({ id, conflicts }, writes, sources);
     this.#quota?.reserve(pending, admission?.bytes ?? 0);
     let hasCommitted = false;
     try {
@@ -171,17 +195,21 @@ export class Transactor {
 
   /** A run without writes needs no entry. It is valid if a committed state that is recent enough has what it read. */
   async #confirm<Result>(call: Call<Result>, attempt: Attempt<Result>): Promise<Draft<Result> | undefined> {
-    const { reads, digest, sources, ending } = attempt;
+    const { reads, digest, sources, ending, lookedUp } = attempt;
+    const versions = lookedUp.map((table) => this.#machine.tables.get(table));
     if ('thrown' in ending && reads.keys.length === 0 && reads.ranges.length === 0) return attempt;
     await Promise.all([
       call.isCaughtUp || beforeWriting(this.#node.readBarrier(call.wait)),
       allEnded(sources, call.wait),
     ]);
     call.isCaughtUp = true;
+    const indexing = this.#indexer.catchUp();
+    if (indexing !== undefined) await abortable(indexing, call.wait);
     const committed = this.#committed;
-    if (digestOf(reads, committed) === digest) return attempt;
+    const hasSameTables = lookedUp.every((table, at) => this.#machine.tables.get(table) === versions[at]);
+    if (hasSameTables && digestOf(reads, committed) === digest) return attempt;
     // A run on committed rows needs no further confirmation, so a reader cannot starve on a hot key.
-    const draft = runTransaction(call.run, committed);
+    const draft = runTransaction(call.run, committed, this.#indexer.committed);
     return draft.writes.length === 0 ? draft : undefined;
   }
 

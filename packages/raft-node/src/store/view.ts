@@ -1,5 +1,6 @@
 import { checkArgument, is, type Rule } from '@streambus/runtime';
-import type { ListOptions, Row, StoreView } from './api.ts';
+import type { ListOptions, LookupOptions, Row, StoreView } from './api.ts';
+import { type Indexes, lookUp } from './lookup.ts';
 import { type KeyRange, keyAfter, type RowKey, type Rows } from './rows.ts';
 import { definitionOf, keyRule, type Table } from './table.ts';
 
@@ -18,13 +19,14 @@ const listRules = new Map<string, Rule>([
   ['limit', is.optional(is.limit(0))],
   ['reverse', is.optional(is.boolean)],
 ]);
+const lookupOptions = ['index', 'equals', 'range', 'cursor'];
 
 /**
  * Typed reads of a state. They are recorded before a value is decoded, because a failure to decode depends on them too.
  *
  * @param rows - returns the state for each call, or throws if the view must not be used now
  */
-export function createView(rows: () => Rows, recorder?: ReadRecorder): StoreView {
+export function createView(rows: () => Rows, indexes: Indexes, recorder?: ReadRecorder): StoreView {
   return {
     get<Value>(table: Table<Value, never>, key: string): Value | undefined {
       const state = rows();
@@ -34,9 +36,12 @@ export function createView(rows: () => Rows, recorder?: ReadRecorder): StoreView
       const stored = state.get(definition.name, key);
       return stored === undefined ? undefined : definition.decode(key, stored);
     },
-    list<Value>(table: Table<Value, never>, options: ListOptions = {}): Row<Value>[] {
+    list<Value>(table: Table<Value, never>, options: ListOptions & LookupOptions = {}): Row<Value>[] {
       const state = rows();
       const definition = definitionOf(table);
+      checkArgument('options', options, is.object);
+      if (options.index !== undefined)
+        return lookUp(definition, options, state, indexes, (key) => recorder?.onKey(key));
       const range = rangeOf(definition.name, options);
       const { limit, reverse = false } = options;
       if (limit === 0) return [];
@@ -51,11 +56,16 @@ export function createView(rows: () => Rows, recorder?: ReadRecorder): StoreView
 
 /** An ignored option would select other rows than the caller means, so an unknown one is refused. */
 function rangeOf(table: string, options: ListOptions): KeyRange {
-  checkArgument('options', options, is.object);
   for (const [name, value] of Object.entries(options)) {
+    if (lookupOptions.includes(name)) {
+      if (value === undefined && name !== 'equals') continue;
+      throw new TypeError(`${name} of list needs the option index`);
+    }
     const rule = listRules.get(name);
     if (rule === undefined) {
-      throw new TypeError(`list has no option ${name}; its options are ${[...listRules.keys()].join(', ')}`);
+      throw new TypeError(
+        `list has no option ${name}; its options are ${[...listRules.keys(), ...lookupOptions].join(', ')}`,
+      );
     }
     checkArgument(`${name} of list`, value, rule);
   }

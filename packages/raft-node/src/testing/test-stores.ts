@@ -6,6 +6,7 @@ import { maxBytesRule } from '../start/options.ts';
 import type { StartStoreOptions, Store } from '../store/api.ts';
 import { createStore, withStoreDefaults } from '../store/store.ts';
 import { StoreMachine } from '../store/store-machine.ts';
+import { checkTableSettings } from '../store/table.ts';
 import { startTestCluster, type TestCluster, type TestClusterOptions } from './test-cluster.ts';
 
 /** A {@link TestCluster} whose nodes run a store. Wait for its calls with `clock.until`. */
@@ -16,20 +17,30 @@ export interface TestStoreCluster extends TestCluster<StateMachine> {
 
 /** Starts a cluster of stores in memory, and waits for its first leader. */
 export async function startTestStores(
-  given: TestClusterOptions & Pick<StartStoreOptions, 'maxBytes'> = {},
+  given: TestClusterOptions & Pick<StartStoreOptions, 'maxBytes' | 'tables' | 'expiryGraceMs'> = {},
 ): Promise<TestStoreCluster> {
   checkArgument('options', given, is.object);
-  const { maxBytes, ...options } = given;
+  const { maxBytes, tables, expiryGraceMs, ...options } = given;
   checkArgument('maxBytes', maxBytes, maxBytesRule);
+  checkTableSettings('startTestStores', tables, expiryGraceMs);
   const { size, seed, messageDelayMs, storage, logger, ...nodeOptions } = options;
   const settings = resolveOptions({ ...nodeOptions, clusterId: 'test', nodeId: 1, members: [1], storage: 'memory' });
   const cluster = await startTestCluster(() => new StoreMachine(), withStoreDefaults(options));
   const stores = new WeakMap<RaftNode, Store<RaftNode>>();
   const store = (id: number): Store<RaftNode> => {
     const { node, machine } = cluster.member(id);
-    const found = stores.get(node) ?? createStore(node, machine, { ...settings, maxBytes, nodeId: id }, cluster.clock);
+    const found =
+      stores.get(node) ??
+      createStore(node, machine, { ...settings, maxBytes, tables, expiryGraceMs, nodeId: id }, cluster.clock);
     stores.set(node, found);
     return found;
   };
-  return Object.assign(cluster, { store });
+  // Rows must also expire under a leader whose store the test has not asked for.
+  for (const { id } of cluster.living) store(id);
+  const restartNode = cluster.restart.bind(cluster);
+  const restart: TestStoreCluster['restart'] = async (id, how) => {
+    await restartNode(id, how);
+    store(id);
+  };
+  return Object.assign(cluster, { store, restart });
 }

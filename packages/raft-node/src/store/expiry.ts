@@ -1,0 +1,134 @@
+import { type Clock, delay, fallbackTo, nextTurn, toError } from '@streambus/runtime';
+import type { RaftNode } from '../api/raft-node.ts';
+import { RaftNodeError } from '../errors/errors.ts';
+import type { ReportProblem } from '../errors/report-problem.ts';
+import { whileLeader } from '../leadership/while-leader.ts';
+import type { Transaction } from './api.ts';
+import { ExpiryCutoff } from './expiry-cutoff.ts';
+import { encodeValue, keyOfEntry, startingWith } from './index-entry.ts';
+import type { IndexedTable } from './indexed-table.ts';
+import type { Indexer } from './indexer.ts';
+import type { TableIndex } from './table-index.ts';
+import type { Transactor, TransactorSettings } from './transactor.ts';
+
+const defaultGraceMs = 10_000;
+const sweepIntervalMs = 100;
+
+/** A batch takes about two milliseconds to prepare, and as long to apply. */
+const maxBatchRows = 128;
+const maxBatchValueBytes = 128 * 1024;
+
+/** Upper bounds of an entry's bytes besides names and keys. */
+const entryOverheadBytes = 64;
+const rowOverheadBytes = 16;
+
+interface ExpiryDependencies {
+  readonly node: RaftNode;
+  readonly indexer: Indexer;
+  readonly transactor: Transactor;
+  readonly settings: TransactorSettings & { readonly expiryGraceMs?: number | undefined };
+  readonly clock: Clock;
+  readonly report: ReportProblem;
+}
+
+/** Deletes expired rows whenever this node leads, until it stops. */
+export function startExpiry(dependencies: ExpiryDependencies): void {
+  const { node, indexer, clock, report } = dependencies;
+  if (![...indexer.tables.values()].some(({ definition }) => definition.expiry !== undefined)) return;
+  let lastMessage: string | undefined;
+  const onError = (thrown: unknown): void => {
+    const err = toError(thrown);
+    if (err.message !== lastMessage)
+      report('warn', 'cannot delete expired rows, and tries again', { code: 'SB_STORE_EXPIRY_FAILED', err });
+    lastMessage = err.message;
+  };
+  // It rejects only with the failure of the node, which the node reports.
+  whileLeader(node, ({ signal }) => new Sweeper(dependencies, signal).run(), { onError }, { clock }).catch(
+    fallbackTo(undefined),
+  );
+}
+
+/** The sweeps of one term. They are ordinary transactions, so a renewal that commits first makes them run again. */
+class Sweeper {
+  readonly #dependencies: ExpiryDependencies;
+  readonly #signal: AbortSignal;
+  readonly #cutoff: ExpiryCutoff;
+
+  constructor(dependencies: ExpiryDependencies, signal: AbortSignal) {
+    const { expiryGraceMs = defaultGraceMs, electionTimeoutTicks, tickIntervalMs } = dependencies.settings;
+    const outageMs = sweepIntervalMs + electionTimeoutTicks * tickIntervalMs;
+    this.#dependencies = dependencies;
+    this.#signal = signal;
+    this.#cutoff = new ExpiryCutoff(dependencies.clock, expiryGraceMs, outageMs);
+  }
+
+  async run(): Promise<never> {
+    const { node, indexer, clock } = this.#dependencies;
+    for (;;) {
+      await delay(clock, sweepIntervalMs, this.#signal);
+      // A full disk refuses renewals, so that time counts as an outage.
+      if (node.status().phase === 'full') continue;
+      for (const table of indexer.tables.values()) {
+        if (table.definition.expiry !== undefined) await this.#sweep(table, table.definition.expiry);
+      }
+    }
+  }
+
+  async #sweep(table: IndexedTable, expiry: TableIndex): Promise<void> {
+    const { node, indexer, transactor, clock } = this.#dependencies;
+    const wait = { signal: this.#signal };
+    await indexer.catchUp();
+    this.#signal.throwIfAborted();
+    const due = {
+      from: encodeValue(Number.NEGATIVE_INFINITY),
+      before: startingWith(encodeValue(this.#cutoff.advance())).before ?? '',
+    };
+    const { definition, rows } = table;
+    const deleteIfDue = (tx: Transaction, key: string): void => {
+      const entry = expiry.entryOrFailure(key, () => tx.get(definition, key));
+      if (entry !== undefined && entry >= due.from && entry < due.before) tx.delete(definition, key);
+    };
+    const entries = table.currentEntries(expiry);
+    if (entries.scan(due).next().done) return;
+    // A leader that is cut off must not log deletions: they would commit if it were elected again.
+    await node.readBarrier(wait);
+    for (const batch of this.#batches(table, entries.scan(due))) {
+      try {
+        await transactor.transact((tx) => {
+          for (const entry of batch) deleteIfDue(tx, keyOfEntry(entry));
+        }, wait);
+      } catch (thrown) {
+        // A single key that is too long must not hold up the rows behind it.
+        if (!(thrown instanceof RaftNodeError && thrown.code === 'RAFT_NODE_TOO_LARGE')) throw thrown;
+        table.report(expiry, thrown);
+      }
+      this.#cutoff.advance();
+      await nextTurn(clock);
+    }
+    // A function such as `() => Date.now() + 1000` finds a row due in the index, and never in the transaction.
+    const [first = ''] = entries.scan(due).next().value ?? [];
+    const key = keyOfEntry(first);
+    const stored = rows.get(key);
+    if (stored !== undefined && expiry.entryOrFailure(key, () => definition.decode(key, stored)) !== first)
+      table.report(expiry, expiry.impure(key));
+  }
+
+  *#batches(table: IndexedTable, entries: Iterable<readonly [string, string]>): Generator<string[]> {
+    const maxBytes = this.#dependencies.settings.maxProposalBytes - entryOverheadBytes;
+    let batch = { entries: [] as string[], bytes: 0, valueBytes: 0 };
+    for (const [entry] of entries) {
+      const key = keyOfEntry(entry);
+      // The transaction names each row twice, as a read and as a write.
+      const bytes = 2 * Buffer.byteLength(table.definition.name + key) + rowOverheadBytes;
+      const isFull = batch.entries.length === maxBatchRows || batch.valueBytes >= maxBatchValueBytes;
+      if (isFull || (batch.entries.length > 0 && batch.bytes + bytes > maxBytes)) {
+        yield batch.entries;
+        batch = { entries: [], bytes: 0, valueBytes: 0 };
+      }
+      batch.entries.push(entry);
+      batch.bytes += bytes;
+      batch.valueBytes += table.rows.get(key)?.length ?? 0;
+    }
+    yield batch.entries;
+  }
+}

@@ -1,0 +1,103 @@
+import type { Stored } from './rows.ts';
+import type { StoreMachine } from './store-machine.ts';
+import type { DefinedTable } from './table.ts';
+import type { TableIndex } from './table-index.ts';
+import { TableRows } from './table-rows.ts';
+
+/** An update of the indexes to a later version of the table. */
+interface Pass {
+  readonly target: TableRows;
+  readonly changes: Iterator<readonly [key: string, value: Stored | undefined], void>;
+}
+
+/**
+ * The indexes of one table's committed rows on this node. They are derived from the differences between versions of
+ * the table, outside of `apply`, so application code cannot affect the replicated state.
+ *
+ * Invariant: between passes, `#entries` has exactly the entries of `#indexed`.
+ */
+export class IndexedTable {
+  readonly definition: DefinedTable;
+  readonly #machine: StoreMachine;
+  /** The entries are keys with empty values. */
+  readonly #entries = new Map<TableIndex, TableRows>();
+  readonly #reported = new Set<TableIndex>();
+  #indexed = TableRows.empty;
+  #pass: Pass | undefined;
+  #finishedPasses = 0;
+  #restores = 0;
+
+  constructor(definition: DefinedTable, machine: StoreMachine) {
+    this.definition = definition;
+    this.#machine = machine;
+  }
+
+  get rows(): TableRows {
+    return this.#machine.tables.get(this.definition.name) ?? TableRows.empty;
+  }
+
+  get finishedPasses(): number {
+    return this.#finishedPasses;
+  }
+
+  /** The entries of the present {@link rows}. It does all outstanding work at once. */
+  currentEntries(index: TableIndex): TableRows {
+    while (this.step());
+    return this.#entries.get(index) ?? TableRows.empty;
+  }
+
+  /** Indexes at most one row. @returns false if there was nothing to do */
+  step(): boolean {
+    if (this.#restores !== this.#machine.restores) this.#reset();
+    if (this.#pass === undefined) {
+      const target = this.rows;
+      if (target === this.#indexed) return false;
+      this.#pass = { target, changes: this.#indexed.isEmpty ? target.scan() : target.changesSince(this.#indexed) };
+    }
+    const change = this.#pass.changes.next();
+    if (change.done) {
+      this.#indexed = this.#pass.target;
+      this.#pass = undefined;
+      this.#finishedPasses++;
+    } else this.#update(...change.value);
+    return true;
+  }
+
+  /** Warns once for each index. */
+  report(index: TableIndex, err: Error): void {
+    if (this.#reported.has(index)) return;
+    this.#reported.add(index);
+    const effect = index === this.definition.expiry ? 'it does not expire' : 'lookups fail';
+    this.#machine.report('warn', `${index.title} cannot handle a row, so ${effect} until the row is corrected`, {
+      code: 'SB_STORE_ROW_NOT_INDEXED',
+      err,
+    });
+  }
+
+  /** A restored table shares no page with the old one, so finding the next difference could take a whole scan. */
+  #reset(): void {
+    this.#restores = this.#machine.restores;
+    this.#entries.clear();
+    this.#indexed = TableRows.empty;
+    this.#pass = undefined;
+  }
+
+  #update(key: string, stored: Stored | undefined): void {
+    const [oldRow, newRow] = [this.#decoder(key, this.#indexed.get(key)), this.#decoder(key, stored)];
+    for (const index of this.definition.allIndexes) {
+      const removed = oldRow && index.entryOrFailure(key, oldRow);
+      const added = newRow && index.entryOrFailure(key, newRow, (error) => this.report(index, error));
+      if (removed === added) continue;
+      const before = this.#entries.get(index) ?? TableRows.empty;
+      const rest = removed === undefined ? before : before.with(removed, undefined);
+      if (removed !== undefined && rest === before) this.report(index, index.impure(key));
+      this.#entries.set(index, added === undefined ? rest : rest.with(added, ''));
+    }
+  }
+
+  /** Decodes a row once for all indexes. */
+  #decoder(key: string, stored: Stored | undefined): (() => unknown) | undefined {
+    let row: unknown;
+    return stored === undefined ? undefined : () => (row ??= this.definition.decode(key, stored));
+  }
+}

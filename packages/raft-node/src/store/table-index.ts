@@ -1,0 +1,65 @@
+import { checkResult, is, isObject, type Rule, toError } from '@streambus/runtime';
+import { RaftNodeError } from '../errors/errors.ts';
+import { encodeValue, failedTag, type IndexValue, indexValueRule } from './index-entry.ts';
+
+/** Index functions by name. A row for which one returns `undefined` or `null` is not in that index. */
+export type TableIndexes<Value> = Readonly<Record<string, (row: Value) => IndexValue | undefined | null>>;
+
+export const rowFunctionRule: Rule = [
+  (value) => is.function[0](value) && !(Symbol.toStringTag in (value as object)),
+  'a synchronous function',
+];
+
+/** An array or a Map would pass for an object without indexes. */
+export const indexesRule: Rule = [
+  (value) => isObject(value) && !(Symbol.iterator in value) && Object.values(value).every(rowFunctionRule[0]),
+  'an object of synchronous functions by name',
+];
+
+const timeRule: Rule = [(value) => typeof value === 'number' && !Number.isNaN(value), 'a Unix time in milliseconds'];
+
+/** The definition of one index. `expiresAt` is an index too. */
+export class TableIndex {
+  /** For messages. */
+  readonly title: string;
+  readonly #select: (row: unknown) => unknown;
+  readonly #rule: Rule;
+
+  /** @param name - undefined for `expiresAt` */
+  constructor(table: string, name: string | undefined, select: (row: unknown) => unknown) {
+    this.title = `${name === undefined ? 'expiresAt' : `index "${name}"`} of table "${table}"`;
+    this.#select = select;
+    this.#rule = name === undefined ? timeRule : indexValueRule;
+  }
+
+  /**
+   * @returns undefined if the row is not in the index
+   * @throws RaftNodeError `RAFT_NODE_VALUE_INVALID`
+   */
+  entryOf(key: string, row: unknown): string | undefined {
+    try {
+      const value = this.#select.call(undefined, row);
+      if (value === undefined || value === null) return undefined;
+      return encodeValue(checkResult('the function', value, this.#rule) as IndexValue) + key;
+    } catch (cause) {
+      const message = `${this.title} fails for key ${JSON.stringify(key)}: ${toError(cause).message}`;
+      throw new RaftNodeError('RAFT_NODE_VALUE_INVALID', message, { cause });
+    }
+  }
+
+  /** A row that cannot be decoded or indexed gets an entry too, so that no lookup overlooks it. */
+  entryOrFailure(key: string, decode: () => unknown, onFailure?: (error: Error) => void): string | undefined {
+    try {
+      return this.entryOf(key, decode());
+    } catch (thrown) {
+      onFailure?.(toError(thrown));
+      return failedTag + key;
+    }
+  }
+
+  impure(key: string): RaftNodeError {
+    const problem = `has returned different results for the same value of key ${JSON.stringify(key)}`;
+    const rule = 'it and the schema must depend only on the stored row';
+    return new RaftNodeError('RAFT_NODE_VALUE_INVALID', `${this.title} ${problem}; ${rule}`);
+  }
+}
