@@ -73,6 +73,8 @@ export const packagePlans: Readonly<Record<string, PagePlan>> = {
   },
   'docs/tutorials/replicated-store.md': { setUp: '', steps: { startStore: { saveAs: 'bank.mjs' } } },
   'docs/guides/raft-store.md': { setUp: '' },
+  'docs/guides/raft-store-indexes.md': { setUp: '' },
+  'docs/guides/raft-store-expiry.md': { setUp: '' },
   'docs/guides/deploy-a-raft-store.md': { setUp: '', steps: { startStore: { saveAs: 'service.ts' } } },
   'docs/guides/requests-between-nodes.md': {
     setUp: '',
