@@ -99,6 +99,18 @@ describe('one-off requests from clients that are not peers', () => {
     expect(answer).not.toHaveBeenCalled();
   });
 
+  it('with certificateNames are sent only to a node that has one of them', async () => {
+    const answer = vi.fn(async () => encode('hello'));
+    await using node = await startTlsNode({ nodeId: 1, answer });
+    const plain = { address: node.asPeer.address, question: encode('who'), timeoutMs };
+    const secure = { ...plain, credentials: ca.issue({ names: ['node-4'] }) };
+    await expect(ask({ ...secure, certificateNames: ['node-2'] })).rejects.toThrow("with the name 'node-2'");
+    await expect(ask({ ...plain, certificateNames: ['node-1'] })).rejects.toThrow("need 'credentials'");
+    expect(answer).not.toHaveBeenCalled();
+    await ask({ ...secure, certificateNames: ['node-2', 'node-1'] });
+    expect(answer).toHaveBeenCalledOnce();
+  });
+
   it('fail if they are too long, would leave the machine without TLS, or reach no listener', async () => {
     const address = { host: '127.0.0.1', port: await freePort() };
     const dependencies = { clock: nodeClock, network };

@@ -11,7 +11,8 @@ export interface StartRaftNodeOptions extends Omit<RaftNodeOptions, 'storage' | 
   readonly directory: string;
   /**
    * Addresses by node id, as `host:port`, including this node's. The nodes of a new cluster all get the same ones, and
-   * become its voters. Later, this node's address and that of one running member are enough.
+   * become its voters. Later, this node's address and that of one running member are enough. For tests, port 0 in this
+   * node's own address selects a free port, which `transport.address` shows.
    */
   readonly peers: Readonly<Record<number, string>>;
   /** It must be new: the node restores a snapshot and applies the log to it. */
@@ -22,8 +23,11 @@ export interface StartRaftNodeOptions extends Omit<RaftNodeOptions, 'storage' | 
    * - `bootstrap`: found a cluster of `peers`, once all of them run and none has been part of a cluster.
    * - `join`: wait until a cluster adds this node.
    * - `refuse`: fail with `RAFT_NODE_IDENTITY_MISSING`.
+   * - `enroll`: found a cluster if all `peers` run and are new. Otherwise the leader adds this node, in place of its lost
+   *   directory if it had one, and it becomes a voter when it has caught up. Give it to all nodes, with at least two
+   *   `peers`. Until the peers have responded, the phase is `starting`, and calls wait as they do without a leader.
    */
-  readonly whenEmpty?: 'bootstrap' | 'join' | 'refuse';
+  readonly whenEmpty?: 'bootstrap' | 'join' | 'refuse' | 'enroll';
   /** The address to bind, such as `0.0.0.0:7000`. Default: this node's address in `peers`. */
   readonly listen?: string;
   /** Enables mutual TLS, with which a node has to prove its id. */

@@ -5,7 +5,7 @@ import type { RaftNodeError } from '../errors/errors.ts';
  * Phase in the life of a node.
  *
  * - `new`: created, not started. → starting, stopped
- * - `starting`: reads its storage. → running, stopped
+ * - `starting`: reads its storage, or waits to enroll. → running, failed, stopped
  * - `running`: takes part in the cluster. → full, failed, stopped
  * - `full`: as `running`, but the disk is full and nothing is appended. → running, failed, stopped
  * - `failed`: has shut itself down because of an error that only a restart can clear. → stopped

@@ -188,6 +188,7 @@ export class CoreLoop {
       members: () => this.members,
       isLeader: () => raft.role === 'leader',
       timeoutTicks: parts.responseTimeoutTicks,
+      enrolledAt: parts.identity.enrolledAt,
       onRemoved: parts.onRemoved,
     });
     this.#founding = guardFounding(parts);
@@ -423,7 +424,7 @@ export class CoreLoop {
     const message = `node ${by} knows node ${raft.id} with storage ${knownStorageId}; this one is ${identity.storageId}`;
     // New storage may have replaced the storage that the peer knows. The same applies to an initial voter's storage,
     // even after a restart, because a peer that was also new may have accepted it.
-    const mayBeKnownBefore = isNew || identity.firstVoters.includes(raft.id);
+    const mayBeKnownBefore = (isNew && identity.enrolledAt === undefined) || identity.firstVoters.includes(raft.id);
     // Otherwise, or if this node was added with this storage, it is a valid member and the peer has not caught up yet.
     if (!mayBeKnownBefore || this.#wasAdded) logger.error({ by, knownStorageId }, message);
     else
@@ -599,6 +600,7 @@ function guardFounding(parts: CoreLoopDependencies): FoundingGuard {
     isAloneByDefault,
     needsAll,
     firstVoters: identity.firstVoters,
+    enrolledAt: identity.enrolledAt,
     directory: parts.directory,
     lastIndex: () => raft.lastIndex,
     isNew: (id) => network?.isNew(id) === true,

@@ -5,7 +5,7 @@ import type { SessionedStateMachine } from '../sessions/sessioned-state-machine.
 import { restoreStateMachine } from '../snapshots/restore-state-machine.ts';
 import type { InitialState } from '../storage/initial-state.ts';
 import { createMemoryStorage } from '../storage/memory-storage.ts';
-import { openDurableStorage } from '../storage/open-durable-storage.ts';
+import { type DurableStorageOptions, openDurableStorage } from '../storage/open-durable-storage.ts';
 import type { OpenedStorage, ReplicaStorage, StorageObserver } from '../storage/replica-storage.ts';
 import type { ReplicaDependencies } from './dependencies.ts';
 import type { RaftNodeSettings } from './settings.ts';
@@ -15,12 +15,14 @@ export function openStorage(
   settings: RaftNodeSettings,
   { disk, clock, random, logger }: Pick<ReplicaDependencies, 'disk' | 'clock' | 'random' | 'logger'>,
   observer: StorageObserver,
+  enroll: DurableStorageOptions['enroll'],
 ): Promise<OpenedStorage> | OpenedStorage {
   const { storage, clusterId, nodeId: self, members, addresses } = settings;
   if (storage === 'memory') return createMemoryStorage({ members, addresses }, clock, random);
   return openDurableStorage(
     {
       ...storage,
+      enroll,
       clusterId,
       nodeId: self,
       members,

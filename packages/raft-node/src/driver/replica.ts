@@ -52,6 +52,7 @@ import { proposeRules, readSessionOptions } from './proposal-options.ts';
 import { hasResumed, idleCommitSaver, resumesAtCommit } from './resume.ts';
 import { serializable } from './serializable-status.ts';
 import { foundsAlone, type RaftNodeSettings } from './settings.ts';
+import type { StartGate } from './start-gate.ts';
 import { type StopTicker, startTicker } from './ticker.ts';
 
 const maxAppendBytes = 1024 * 1024;
@@ -92,6 +93,7 @@ export class Replica implements RaftNode {
   readonly #sharedSession = new SharedSession((options) => this.openSession(options));
   readonly #once: OnceProposer;
   readonly #membership: MembershipCalls;
+  readonly #gate: StartGate | undefined;
   #phase: RaftNodePhase = 'new';
   #failure: RaftNodeError | undefined;
   #running: Running | undefined;
@@ -100,7 +102,8 @@ export class Replica implements RaftNode {
   /** Set once a part of the log is gone. Resolves when the state is saved. */
   #rescuing: Promise<void> | undefined;
 
-  constructor(settings: RaftNodeSettings, dependencies: ReplicaDependencies) {
+  constructor(settings: RaftNodeSettings, dependencies: ReplicaDependencies, gate?: StartGate) {
+    this.#gate = gate;
     this.#settings = settings;
     this.#dependencies = dependencies;
     this.#logger = dependencies.logger.child({ nodeId: settings.nodeId });
@@ -202,6 +205,7 @@ export class Replica implements RaftNode {
 
   async readBarrier(options?: { readonly signal?: AbortSignal }): Promise<LogIndex> {
     const signal = signalOf('readBarrier', options);
+    if (this.#closedGate) await this.#closedGate.untilRunning(signal);
     const { loop } = this.#assertMember();
     const applied = loop.reads.wait(signal);
     loop.scheduleTurn();
@@ -254,14 +258,14 @@ export class Replica implements RaftNode {
   ): Promise<RaftNodeStatus> {
     checkArgument('condition', condition, is.function);
     const signal = signalOf('waitFor', options);
-    const { loop } = this.#assertRunning();
     let met: RaftNodeStatus | undefined;
     const isMet = (): boolean => {
       const status = this.status();
       if (met === undefined && synchronous(condition(status), 'the condition of waitFor')) met = status;
       return met !== undefined;
     };
-    await loop.waiters.wait({ isMet }, signal);
+    if (this.#closedGate && !isMet()) await this.#closedGate.untilRunning(signal);
+    if (met === undefined) await this.#assertRunning().loop.waiters.wait({ isMet }, signal);
     return met ?? this.status();
   }
 
@@ -282,6 +286,7 @@ export class Replica implements RaftNode {
     signal: AbortSignal | undefined,
     stamp?: SessionStamp,
   ): Promise<ProposalResponse> {
+    if (this.#closedGate) return this.#proposals.add(bytes, ownBytes, signal, stamp);
     const { loop, storage } = this.#assertMember();
     const refusal = this.#refusal(storage);
     if (refusal !== undefined) throw refusal;
@@ -294,7 +299,7 @@ export class Replica implements RaftNode {
   #explainAbort<Result>(call: Promise<Result>, signal: AbortSignal | undefined): Promise<Result> {
     if (signal === undefined) return call;
     return call.catch((thrown: unknown) => {
-      const problem = this.#running?.loop.leaderProblem;
+      const problem = this.#closedGate?.problem ?? this.#running?.loop.leaderProblem;
       if (!(thrown instanceof RaftNodeError) || thrown.code !== 'RAFT_NODE_ABORTED' || problem === undefined)
         throw thrown;
       const { code, message, cause, outcome } = thrown;
@@ -304,7 +309,12 @@ export class Replica implements RaftNode {
     });
   }
 
+  get #closedGate(): StartGate | undefined {
+    return this.#phase === 'starting' ? this.#gate : undefined;
+  }
+
   #assertRunning(): Running {
+    if (this.#closedGate) throw this.#closedGate.refusal();
     if (this.#failure !== undefined) throw refusedAfter(this.#failure);
     const isRunning = this.#phase === 'running' || this.#phase === 'full';
     if (this.#running === undefined || !isRunning) {
@@ -355,15 +365,20 @@ export class Replica implements RaftNode {
       onFull: (full) => this.#onFull(full),
       onFailed: (error) => this.#fail(error),
     };
+    const gate = this.#gate;
+    const enroll = gate && (() => gate.onEmpty(this.#proposals));
     try {
-      const opened = await openStorage(this.#settings, { disk, clock, random, logger }, observer);
+      const opened = await openStorage(this.#settings, { disk, clock, random, logger }, observer, enroll);
       await restoreOrClose(opened.storage, { machine: this.#machine, initialState: this.#initialState, clock, logger });
       warnOfIgnoredMembers(opened, this.#settings, this.#report);
       this.#running = this.#run(opened);
+      gate?.onOpened(opened);
     } catch (thrown) {
-      if (this.#phase === 'starting') this.#phase = 'stopped';
+      this.#failure ??= gate?.onStartFailed(thrown);
+      if (this.#phase === 'starting') this.#phase = this.#failure === undefined ? 'stopped' : 'failed';
       this.#network?.stop();
       this.#announceEnd();
+      if (this.#failure !== undefined) this.#emit({ type: 'failed', error: this.#failure });
       throw thrown;
     }
     this.#phase = 'running';
@@ -381,7 +396,7 @@ export class Replica implements RaftNode {
     await this.waitFor((status) => hasResumed(atStart, status));
   }
 
-  #run({ storage, storageId, firstVoters, forcedAt = 0, knownPeers, isNew }: OpenedStorage): Running {
+  #run({ storage, storageId, firstVoters, forcedAt = 0, enrolledAt, knownPeers, isNew }: OpenedStorage): Running {
     const settings = this.#settings;
     const { clock, random } = this.#dependencies;
     const observer = isolateObserver(this.#dependencies.observer ?? {}, this.#logger);
@@ -418,7 +433,7 @@ export class Replica implements RaftNode {
       thresholds: settings,
       maxWaitingReads: settings.maxWaitingReads,
       network: this.#network,
-      identity: { storageId, firstVoters, knownPeers },
+      identity: { storageId, firstVoters, enrolledAt, knownPeers },
       isNew,
       isAloneByDefault: settings.isAloneByDefault && this.#network !== undefined,
       needsAll: settings.bootstrapQuorum === 'all',
@@ -470,6 +485,7 @@ export class Replica implements RaftNode {
   }
 
   async #close(): Promise<void> {
+    this.#gate?.onStop();
     await this.#starting?.catch(() => {});
     const running = this.#running;
     const hasEnded = this.#phase === 'failed' || this.#phase === 'stopped';

@@ -16,6 +16,8 @@ export interface FoundingGuardDependencies {
   readonly needsAll: boolean;
   /** Empty on a node that joins. */
   readonly firstVoters: readonly number[];
+  /** See `Identity.enrolledAt`. */
+  readonly enrolledAt?: number | undefined;
   /** Undefined for storage in memory. */
   readonly directory: string | undefined;
   readonly lastIndex: () => number;
@@ -70,6 +72,8 @@ export class FoundingGuard {
    * only in a cluster's first election, which it recognizes by all first voters being connected and new.
    */
   get abstains(): boolean {
+    // Earlier entries may name this id as a voter, whose votes and acknowledgements are lost.
+    if (this.#parts.lastIndex() < (this.#parts.enrolledAt ?? 0)) return true;
     return this.#isUnproven && (this.#parts.firstVoters.length === 0 || this.awaited.length > 0);
   }
 

@@ -9,6 +9,8 @@ export interface RemovalWatchDependencies {
   readonly isLeader: () => boolean;
   /** A member normally receives a message from its leader within an election timeout. */
   readonly timeoutTicks: number;
+  /** Removals up to this index concern an earlier directory of this node. */
+  readonly enrolledAt?: number | undefined;
   /** The node is no longer a member, as of this entry. */
   readonly onRemoved: (index: LogIndex) => void;
 }
@@ -55,7 +57,8 @@ export class RemovalWatch {
 
   /** Whether the log or a peer says so. The log may add this node again later. */
   seemsRemoved(): boolean {
-    const { self, applied, members } = this.#parts;
+    const { self, applied, members, enrolledAt = 0 } = this.#parts;
+    if (applied() < enrolledAt) return this.#reportedIndex > enrolledAt;
     const { voters } = members();
     // A node that joins has no membership yet.
     if (voters.length > 0 && !namesMember(members(), self)) return true;

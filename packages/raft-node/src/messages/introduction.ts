@@ -13,7 +13,7 @@ import type { Peer } from '@streambus/transport';
  *   `addresses` are those of the sender's connected peers; the introduction is repeated when they change.
  *   `history` is the evidence that a guest needs (see `historyDigests`); older versions send none. `isProbe` is true
  *   if the sender only asks to be refused in case the receiver knows it with another storage. `takesPings` is
- *   true if the sender responds to a {@link Ping}.
+ *   true if the sender responds to a {@link Ping}. `enrolledAt` is the index of the entry that admitted its directory.
  * - `accept`: the sender accepts the receiver with this storage. `removedAt` is present if the entry at that index has
  *   removed the receiver from the cluster.
  * - `refuse`: the sender knows another storage of the receiver, or a later state of this one, and ignores its messages.
@@ -33,6 +33,7 @@ export type Introduction =
       readonly history?: readonly string[];
       readonly isProbe?: boolean;
       readonly takesPings?: boolean;
+      readonly enrolledAt?: number;
     }
   | { readonly type: 'accept'; readonly removedAt?: number }
   | {
@@ -70,6 +71,7 @@ const fieldRules = Object.entries({
   marks: is.arrayOf(is.string),
   history: is.arrayOf(is.string),
   removedAt: is.integer(),
+  enrolledAt: is.integer(),
   diskMs: is.integer(),
 });
 

@@ -27,6 +27,8 @@ export class AddressExchange {
   onStrangers: ((ids: readonly number[]) => void) | undefined;
   /** A node has dialed, and was not admitted as a peer. */
   onNotAdmitted: ((peer: Peer) => void) | undefined;
+  /** A peer has introduced itself with a directory that the entry at this index has admitted. */
+  onEnrolled: ((peer: number, storageId: string, enrolledAt: number) => void) | undefined;
   onTick: (() => void) | undefined;
   onTold: ((peers: readonly Peer[]) => void) | undefined;
 

@@ -11,6 +11,8 @@ export interface IntroductionsDependencies {
   readonly self: NodeId;
   /** The storage id of this node. */
   readonly storageId: string;
+  /** See `Identity.enrolledAt`. */
+  readonly enrolledAt?: number | undefined;
   /**
    * The voters with which this node's cluster began; empty on a node that was added later, which learns them from its
    * first leader, and stores them.
@@ -150,6 +152,9 @@ export class Introductions {
     else if (introduction.type === 'introduce') {
       acquaintance.latest = introduction;
       acquaintance.unwritten = undefined;
+      const { storageId, enrolledAt, firstVoters = [] } = introduction;
+      if (enrolledAt !== undefined && !this.#isForeign(firstVoters))
+        this.#parts.addresses.onEnrolled?.(from, storageId, enrolledAt);
       void this.#checkIntroduction(from, acquaintance, introduction);
     } else {
       const { removedAt } = introduction;
@@ -233,6 +238,7 @@ export class Introductions {
     const state = {
       ...(isNew() && { isNew: true }),
       ...(this.#parts.takesPings && { takesPings: true }),
+      ...(this.#parts.enrolledAt !== undefined && { enrolledAt: this.#parts.enrolledAt }),
       ...(history.length > 0 && { history }),
       ...(referred.length > 0 && !addresses.guests.has(to) && { addresses: referred }),
     };

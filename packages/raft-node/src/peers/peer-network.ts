@@ -47,6 +47,8 @@ export interface PeerNetworkHandlers {
 /** The identity of this node, and the peers that it knows. */
 export interface PeerNetworkIdentity {
   readonly storageId: string;
+  /** See `Identity.enrolledAt`. */
+  readonly enrolledAt?: number | undefined;
   readonly knownPeers: KnownPeers;
   /** The voters with which its cluster began; empty on a node that was added later. */
   readonly firstVoters: readonly number[];

@@ -7,7 +7,7 @@ import type { StateMachine } from '../api/state-machine.ts';
 import { loggerField, observerRule, stateMachineRule } from '../driver/dependencies.ts';
 import { type CommonSettings, commonFields } from '../driver/settings.ts';
 import { invalidOptions } from '../errors/errors.ts';
-import { parseAddress, tryParseAddress } from '../peers/parse-address.ts';
+import { listenRule, peerAddressRule } from '../peers/address-rules.ts';
 import { type Environment, environmentFields } from '../storage/environment.ts';
 
 type Given = 'directory' | 'peers' | 'stateMachine' | 'whenEmpty' | 'plaintext' | 'logger';
@@ -21,37 +21,21 @@ export interface StartSettings extends CommonSettings, Required<Pick<StartRaftNo
 }
 
 /** The transport checks the rest. The prefix is reserved, so that a later version can add channels. */
-const channelRule: Rule = [
+export const channelRule: Rule = [
   (value) =>
     is.object[0](value) && 'codec' in (value as object) && !`${(value as AnyChannel).name}`.startsWith('raft.'),
   'a result of defineRequest or defineChannel whose name does not begin with "raft."',
 ];
 
-const listenRule: Rule = [
-  (value) => {
-    const port = typeof value === 'string' ? tryParseAddress(value)?.port : undefined;
-    return port !== undefined && port >= 1 && port <= 65_535;
-  },
-  '"host:port", with an IPv6 address in brackets',
-];
-
-const wildcardHost = /^[0.:]+$/;
-
-/** An address that peers dial. */
-export const addressRule: Rule = [
-  (value) => listenRule[0](value) && !wildcardHost.test(parseAddress(`${value}`).host),
-  `${listenRule[1]}, that other nodes can dial; a wildcard such as 0.0.0.0 belongs in listen`,
-];
-
 function startFields() {
   const { clusterId, nodeId, ...limits } = commonFields();
-  const address = z.custom<string>(...addressRule);
+  const address = z.custom<string>(...peerAddressRule);
   return {
     clusterId,
     nodeId,
     directory: z.string().check(z.minLength(1)),
     peers: z.record(z.string(), address, 'an object of addresses by node id'),
-    whenEmpty: z._default(z.enum(['bootstrap', 'join', 'refuse']), 'bootstrap'),
+    whenEmpty: z._default(z.enum(['bootstrap', 'join', 'refuse', 'enroll']), 'bootstrap'),
     listen: z.optional(z.custom<string>(...listenRule)),
     tls: z.optional(z.custom<TransportTlsOptions>(...is.object)),
     admitsUnknown: z.optional(z.custom<StartRaftNodeOptions['admitsUnknown']>(...is.function)),

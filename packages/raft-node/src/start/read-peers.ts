@@ -1,6 +1,7 @@
 import type { RaftMember } from '../api/membership.ts';
 import { maxNodeId } from '../driver/settings.ts';
 import { invalidOptions } from '../errors/errors.ts';
+import { parseAddress } from '../peers/parse-address.ts';
 
 /**
  * Reads the option `peers`, whose addresses are checked already.
@@ -14,6 +15,11 @@ export function readPeers(
   nodeId: number,
 ): { readonly members: readonly Required<RaftMember>[]; readonly ownAddress: string } {
   const members = Object.entries(addresses).map(([id, address]) => ({ id: parseId(what, id), address }));
+  const portless = members.find(({ id, address }) => id !== nodeId && parseAddress(address).port === 0);
+  if (portless !== undefined)
+    throw invalidOptions(
+      `peers.${portless.id} of ${what} is "${portless.address}"; only this node's own address may have port 0`,
+    );
   const ownAddress = addresses[nodeId];
   if (ownAddress !== undefined) return { members, ownAddress };
   const ids = members.map(({ id }) => id).join(', ');

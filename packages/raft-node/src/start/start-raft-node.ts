@@ -1,5 +1,5 @@
 import type { ConfState } from '@streambus/raft';
-import { Closers } from '@streambus/runtime';
+import { Closers, fallbackTo, formatAddress } from '@streambus/runtime';
 import {
   type AnyChannel,
   createMessenger,
@@ -17,18 +17,16 @@ import type {
 import type { ReplicaDependencies } from '../driver/dependencies.ts';
 import { Replica } from '../driver/replica.ts';
 import { type RaftNodeSettings, toSettings } from '../driver/settings.ts';
+import type { StartGate } from '../driver/start-gate.ts';
+import { Enrollment } from '../enrollment/enrollment.ts';
+import { invalidOptions } from '../errors/errors.ts';
 import { checkChanges } from '../membership/membership-changes.ts';
 import { createRaftChannels } from '../messages/raft-channels.ts';
 import { addressExchangeOf } from '../peers/address-exchange.ts';
+import { addressRule } from '../peers/address-rules.ts';
 import { connectMembers } from '../peers/connect-members.ts';
 import { parseAddress } from '../peers/parse-address.ts';
-import {
-  addressRule,
-  readStartDependencies,
-  readStartOptions,
-  type StartEnvironment,
-  type StartSettings,
-} from './options.ts';
+import { readStartDependencies, readStartOptions, type StartEnvironment, type StartSettings } from './options.ts';
 import { readPeers } from './read-peers.ts';
 import { recordAddress } from './record-address.ts';
 
@@ -84,39 +82,79 @@ export async function startNode(
   const { clock, random, disk, network, tls: secure } = environment;
   const { clusterId, nodeId } = common;
   const { members, ownAddress } = readPeers(what, addresses, nodeId);
-  const settings = toSettings({ ...common, members, storage: { directory, whenEmpty }, bootstrapQuorum: 'all' });
-  const peers = members.map(({ id, address }) => ({ id, address: parseAddress(address) }));
+  if (whenEmpty === 'enroll' && members.length < 2) {
+    const why = 'a node alone cannot tell its first start from the loss of its directory';
+    throw invalidOptions(`peers of ${what} has only this node; whenEmpty 'enroll' needs at least two, because ${why}`);
+  }
+  const hasPort = parseAddress(ownAddress).port !== 0;
+  const settings = toSettings({
+    ...common,
+    members: members.map((member) => (hasPort || member.id !== nodeId ? member : nodeId)),
+    storage: { directory, whenEmpty: whenEmpty === 'enroll' ? 'bootstrap' : whenEmpty },
+    bootstrapQuorum: 'all',
+  });
+  const configured = members.map(({ id, address }) => ({ id, address: parseAddress(address) }));
+  const ports = {
+    clock,
+    random,
+    logger,
+    ...(network !== undefined && { network }),
+    ...(secure !== undefined && { tls: secure }),
+  };
+  const enrollment =
+    whenEmpty === 'enroll'
+      ? new Enrollment({ ...settings, directory, peers: addresses, tls, plaintext, admitsUnknown }, { ...ports, disk })
+      : undefined;
   const channels = createRaftChannels();
   const transport = createTransport(
     {
       clusterId,
       nodeId,
       listen: parseAddress(listen ?? ownAddress),
-      peers,
+      peers: configured.filter(({ address }) => address.port !== 0),
       channels: [...channels.all, ...(ownChannels ?? [])],
       plaintext,
       maxMessageBytes,
       maxBackoffMs,
       ...(tls !== undefined && { tls }),
+      ...(enrollment !== undefined && { respond: enrollment.respond.bind(enrollment) }),
     },
-    { clock, random, logger, ...(network !== undefined && { network }), ...(secure !== undefined && { tls: secure }) },
+    ports,
   );
   const parts = { clock, random, disk, logger, stateMachine, observer, network: { transport, channels } };
   const admits = (from: number): boolean => !addressExchangeOf(node).isExcluded(from);
   const messenger = ownChannels && createMessenger(transport, ownChannels, { clock, logger, admits });
-  const node: NodeWithTransport = new NodeWithTransport(settings, parts, transport, messenger);
-  try {
-    // The directory's lock comes first: a second process must not disturb the peers of the first.
-    await node.start();
-    await transport.start();
+  const node: NodeWithTransport = new NodeWithTransport(settings, parts, { transport, messenger, gate: enrollment });
+  const connect = (address: string): void => {
+    const peers = configured.map((peer) => (peer.id === nodeId ? { ...peer, address: parseAddress(address) } : peer));
     // Cancels the first attempts to dial lost members, before any of them is connected.
     transport.setPeers(peers.filter(({ id }) => !addressExchangeOf(node).wasLost(id)));
+    node.tasks.add(connectMembers(node, transport, { peers, logger, admitsUnknown }));
+    node.tasks.add(recordAddress(node, address, clock, logger));
+    const promotion = enrollment?.promote(node);
+    node.tasks.add(() => promotion);
+  };
+  try {
+    // The directory's lock comes first: a second process must not disturb the peers of the first.
+    const started = node.start();
+    await (enrollment === undefined ? started : Promise.race([started, enrollment.foundEmpty]));
+    await transport.start();
+    const address = hasPort
+      ? ownAddress
+      : formatAddress({ ...parseAddress(ownAddress), port: transport.address?.port ?? 0 });
+    enrollment?.onListening(node, transport, address);
+    if (node.status().phase === 'starting') {
+      // Until this node is admitted, its id may belong to another that runs.
+      transport.setPeers([]);
+      // The node itself reports a start that fails from now on.
+      started.then(() => connect(address)).catch(fallbackTo(undefined));
+    } else {
+      connect(address);
+    }
   } catch (thrown) {
     await node.stop();
     throw thrown;
   }
-  node.tasks.add(connectMembers(node, transport, { peers, logger, admitsUnknown }));
-  node.tasks.add(recordAddress(node, ownAddress, clock, logger));
   return node;
 }
 
@@ -131,10 +169,13 @@ class NodeWithTransport extends Replica implements StartedRaftNode {
   constructor(
     settings: RaftNodeSettings,
     dependencies: ReplicaDependencies,
-    transport: Transport,
-    messenger: Messenger | undefined,
+    {
+      transport,
+      messenger,
+      gate,
+    }: { transport: Transport; messenger: Messenger | undefined; gate: StartGate | undefined },
   ) {
-    super(settings, dependencies);
+    super(settings, dependencies, gate);
     this.transport = transport;
     this.messenger = messenger;
   }

@@ -3,6 +3,12 @@ import { type Disk, readWholeFile, replaceFile } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
 import { checksum } from './checksummed-line.ts';
 
+/** A leader of this term has added a node as a learner, with the entry at this index. */
+export interface Admission {
+  readonly index: number;
+  readonly term: number;
+}
+
 /** The owner of a directory. */
 export interface Identity {
   readonly clusterId: string;
@@ -18,6 +24,8 @@ export interface Identity {
   readonly forcedMark?: number | undefined;
   /** The last entry that {@link forceNewCluster} has appended. Members removed up to it are not dialed. */
   readonly forcedAt?: number | undefined;
+  /** The index of the {@link Admission} for which this directory was created. */
+  readonly enrolledAt?: number | undefined;
   /** A random id for each new directory. It shows whether a directory was deleted and created again. */
   readonly storageId: string;
 }
@@ -52,11 +60,10 @@ export async function readIdentity(disk: Disk, path: string): Promise<Identity |
       },
     );
   }
-  const { format, clusterId, nodeId, firstVoters, firstAddresses, forcedMark, forcedAt, storageId } = JSON.parse(
-    line,
-  ) as Identity & {
-    readonly format: number;
-  };
+  const { format, clusterId, nodeId, firstVoters, firstAddresses, forcedMark, forcedAt, enrolledAt, storageId } =
+    JSON.parse(line) as Identity & {
+      readonly format: number;
+    };
   if (format !== formatVersion) {
     const why = `has format ${format}; this version reads ${formatVersion}`;
     throw new RaftNodeError('RAFT_NODE_IDENTITY_MISMATCH', `${path} ${why}`, { file: path });
@@ -68,6 +75,8 @@ export async function readIdentity(disk: Disk, path: string): Promise<Identity |
     ...(firstAddresses && { firstAddresses }),
     ...(forcedMark && { forcedMark }),
     ...(forcedAt && { forcedAt }),
+    // A forced cluster may not have that entry.
+    ...(enrolledAt && !forcedMark && { enrolledAt }),
     storageId,
   };
 }

@@ -1,5 +1,5 @@
 import { encodeChecksummedFrame, type Log, type LogObserver } from '@streambus/log';
-import { emptyHardState, type MemberAddresses } from '@streambus/raft';
+import { emptyHardState, type MemberAddresses, term } from '@streambus/raft';
 import {
   type Clock,
   type Disk,
@@ -13,7 +13,14 @@ import { AcknowledgedEnd } from './acknowledged-end.ts';
 import { isLineLost } from './checksummed-line.ts';
 import { DurableStorage } from './durable-storage.ts';
 import { FileSnapshotStore } from './file-snapshot-store.ts';
-import { assertSameIdentity, clusterVoters, type Identity, readIdentity, writeIdentity } from './identity.ts';
+import {
+  type Admission,
+  assertSameIdentity,
+  clusterVoters,
+  type Identity,
+  readIdentity,
+  writeIdentity,
+} from './identity.ts';
 import { openKnownPeers } from './known-peers.ts';
 import { encodeLogRecord } from './log-record.ts';
 import { OwnDirectory } from './own-directory.ts';
@@ -25,6 +32,8 @@ import { syncAncestors } from './sync-ancestors.ts';
 export interface DurableStorageOptions {
   readonly directory: string;
   readonly whenEmpty: 'bootstrap' | 'join' | 'refuse';
+  /** Decides instead of `whenEmpty`. Nothing that identifies the node is written before it resolves. */
+  readonly enroll?: (() => Promise<Admission | 'bootstrap'>) | undefined;
   readonly clusterId: string;
   readonly nodeId: number;
   /** The first voters, if a new cluster starts here. */
@@ -133,6 +142,7 @@ async function openLocked(
       storageId: identity.storageId,
       firstVoters: clusterVoters(identity),
       forcedAt: identity.forcedAt,
+      enrolledAt: identity.enrolledAt,
       knownPeers,
       isNew: found === undefined,
     };
@@ -165,23 +175,28 @@ class Stopwatch {
  * the identity is. So if there is an identity and no record, the log was deleted.
  */
 async function becomeNew(
-  { directory, whenEmpty, clusterId, nodeId: self, members, addresses }: DurableStorageOptions,
+  { directory, whenEmpty, enroll, clusterId, nodeId: self, members, addresses }: DurableStorageOptions,
   { disk, random, logger }: DurableStorageDependencies,
   log: Log,
 ): Promise<Identity> {
   const leftovers = await Promise.all(['snapshot', 'log-end'].map((name) => disk.stat(`${directory}/${name}`)));
   const used = log.endOffset > 1 || leftovers.some((found) => found !== undefined);
   if (used) throw wiped(directory, 'has a log and no identity file');
+  const start = enroll === undefined ? whenEmpty : await enroll();
+  const admission = typeof start === 'object' ? start : undefined;
   if (log.endOffset === 0) {
-    const payload = [encodeLogRecord({ hardState: emptyHardState, entries: [] })];
+    // A leader of an earlier term may still count this id as a voter, and must get no acknowledgement.
+    const hardState = { ...emptyHardState, term: term(admission?.term ?? 0) };
+    const payload = [encodeLogRecord({ hardState, entries: [] })];
     log.append(encodeChecksummedFrame({ firstOffset: 0, payload }));
     await log.whenDurable(1);
   }
   const identity = {
     clusterId,
     nodeId: self,
-    firstVoters: whenEmpty === 'join' ? [] : members,
-    ...(whenEmpty !== 'join' && addresses !== undefined && { firstAddresses: addresses }),
+    firstVoters: start === 'bootstrap' ? members : [],
+    ...(start === 'bootstrap' && addresses !== undefined && { firstAddresses: addresses }),
+    ...(admission && { enrolledAt: admission.index }),
     storageId: randomUuid(random),
   };
   await syncAncestors(disk, directory, logger);

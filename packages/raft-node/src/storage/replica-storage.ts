@@ -94,6 +94,8 @@ export interface OpenedStorage {
   readonly firstVoters: readonly number[];
   /** See `Identity.forcedAt`. */
   readonly forcedAt?: number | undefined;
+  /** See `Identity.enrolledAt`. */
+  readonly enrolledAt?: number | undefined;
   readonly knownPeers: KnownPeers;
   /** Whether the directory was empty. */
   readonly isNew: boolean;

@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { commonFields } from '../driver/settings.ts';
 import { invalidOptions } from '../errors/errors.ts';
 import { addressesOf } from '../membership/member-addresses.ts';
-import { addressRule } from '../start/options.ts';
+import { addressRule } from '../peers/address-rules.ts';
 import { readPeers } from '../start/read-peers.ts';
 import { defineEnvironment } from '../storage/environment.ts';
 import { type FoundClusterDependencies, writeFounder } from '../storage/found-cluster.ts';

@@ -17,7 +17,7 @@ import {
   type ManualClock,
   type MemoryDisk,
 } from '@streambus/runtime/testing';
-import type { Transport } from '@streambus/transport';
+import { type AnyChannel, createMessenger, type Transport } from '@streambus/transport';
 import { createMemoryTransportHub, type MemoryTransportHub } from '@streambus/transport/testing';
 import type { RaftNodeOptions } from '../api/options.ts';
 import type { RaftNode } from '../api/raft-node.ts';
@@ -25,6 +25,7 @@ import type { StateMachine } from '../api/state-machine.ts';
 import { createRaftNode } from '../create-raft-node.ts';
 import { stateMachineRule } from '../driver/dependencies.ts';
 import { createRaftChannels } from '../messages/raft-channels.ts';
+import { channelRule } from '../start/options.ts';
 import { createMortalDisk, type MortalDisk } from './mortal-disk.ts';
 
 export interface TestClusterOptions extends Partial<Omit<RaftNodeOptions, 'nodeId' | 'storage'>> {
@@ -37,6 +38,8 @@ export interface TestClusterOptions extends Partial<Omit<RaftNodeOptions, 'nodeI
   /** The storage of the nodes. Default `disk`. */
   readonly storage?: 'disk' | 'memory';
   readonly logger?: Logger;
+  /** Gives each node a `messenger` for these requests and channels, as in `startRaftNode`. */
+  readonly channels?: readonly AnyChannel[];
 }
 
 /** One node of a {@link TestCluster}, running or killed. */
@@ -69,6 +72,12 @@ export interface TestCluster<Machine extends StateMachine> extends AsyncDisposab
   restart(id: number, options?: RestartOptions): Promise<void>;
 }
 
+/** A cluster that a test can end without `await using`. */
+export interface StoppableTestCluster {
+  /** Stops all nodes. It advances the clock itself. */
+  stop(): Promise<void>;
+}
+
 export interface RestartOptions {
   readonly onNewDisk?: boolean;
   /** On an empty disk it waits to be added to the cluster. */
@@ -87,7 +96,7 @@ export interface RestartOptions {
 export async function startTestCluster<Machine extends StateMachine>(
   createMachine: () => Machine,
   options: TestClusterOptions = {},
-): Promise<TestCluster<Machine>> {
+): Promise<TestCluster<Machine> & StoppableTestCluster> {
   checkArgument('createMachine', createMachine, is.function);
   checkArgument('options', options, is.object);
   const cluster = new ClusterOfMemory(createMachine, options);
@@ -127,15 +136,17 @@ class ClusterOfMemory<Machine extends StateMachine> implements TestCluster<Machi
   readonly clock: ManualClock = createManualClock();
   readonly hub: MemoryTransportHub;
   readonly #createMachine: () => Machine;
-  readonly #options: Omit<TestClusterOptions, 'size' | 'seed' | 'messageDelayMs' | 'storage' | 'logger'>;
+  readonly #options: Omit<TestClusterOptions, 'size' | 'seed' | 'messageDelayMs' | 'storage' | 'logger' | 'channels'>;
   readonly #storage: 'disk' | 'memory';
   readonly #logger: Logger | undefined;
+  readonly #channels: readonly AnyChannel[] | undefined;
   readonly #seed: number;
   readonly #ids: readonly number[];
   readonly #lives = new Map<number, Life<Machine>>();
 
   constructor(createMachine: () => Machine, settings: TestClusterOptions) {
-    const { size = 3, seed = 1, messageDelayMs = 0, storage = 'disk', logger, ...options } = settings;
+    const { size = 3, seed = 1, messageDelayMs = 0, storage = 'disk', logger, channels, ...options } = settings;
+    checkArgument('channels', channels, is.optional(is.arrayOf(channelRule)));
     checkArgument('size', size, is.integer(1));
     checkArgument('messageDelayMs', messageDelayMs, is.number());
     checkArgument('storage', storage, is.oneOf('disk', 'memory'));
@@ -143,6 +154,7 @@ class ClusterOfMemory<Machine extends StateMachine> implements TestCluster<Machi
     this.#options = options;
     this.#storage = storage;
     this.#logger = logger;
+    this.#channels = channels;
     this.#seed = seed;
     this.#ids = Array.from({ length: size }, (_, index) => index + 1);
     this.hub = createMemoryTransportHub({
@@ -190,7 +202,11 @@ class ClusterOfMemory<Machine extends StateMachine> implements TestCluster<Machi
     await this.clock.until(this.#begin(id, next, gate, lives + 1, options));
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop();
+  }
+
+  async stop(): Promise<void> {
     for (const { alive, node, transport } of this.#lives.values()) {
       if (!alive) continue;
       await this.clock.until(node.stop());
@@ -218,7 +234,7 @@ class ClusterOfMemory<Machine extends StateMachine> implements TestCluster<Machi
       incarnation: lives,
       listen: addressOf(id),
       peers: this.#ids.map((peer) => ({ id: peer, address: addressOf(peer) })),
-      channels: channels.all,
+      channels: [...channels.all, ...(this.#channels ?? [])],
     });
     let skippedMs = 0;
     const clock: Clock = {
@@ -245,6 +261,10 @@ class ClusterOfMemory<Machine extends StateMachine> implements TestCluster<Machi
         ...(this.#logger === undefined ? {} : { logger: this.#logger }),
       },
     );
+    if (this.#channels !== undefined) {
+      const dependencies = { clock, ...(this.#logger !== undefined && { logger: this.#logger }) };
+      Object.assign(node, { messenger: createMessenger(transport, this.#channels, dependencies) });
+    }
     const stallDisk = (): (() => void) => gate.close();
     const skipTime = (durationMs: number): void => {
       skippedMs += durationMs;

@@ -9,6 +9,7 @@ import {
   createManualClock,
   createMemoryDisk,
   createMemoryNetwork,
+  createMemoryTls,
   createSeededRandom,
   type DiskOperation,
   type MemoryDisk,
@@ -94,7 +95,7 @@ export class World implements AsyncDisposable {
     const node = await clock.until(
       startRaftNode(
         { clusterId: 'test', nodeId: id, directory: '/raft', stateMachine, ...options },
-        { clock, random, disk, network },
+        { clock, random, disk, network, tls: createMemoryTls({ clock }) },
       ),
     );
     const cutOff = (): void => {

@@ -30,6 +30,8 @@ export interface AskOptions {
   readonly timeoutMs?: number;
   /** Enables TLS: the node must have a certificate from a trusted CA. */
   readonly credentials?: TlsCredentials;
+  /** With `credentials`: the node's certificate must have one of these names. Default: any name. */
+  readonly certificateNames?: readonly string[];
   /** As in {@link TransportTlsOptions}. */
   readonly use?: 'required' | 'preferred';
   /** As in {@link TransportOptions}. */
@@ -40,7 +42,7 @@ export interface AskOptions {
 
 export interface AskDependencies extends Pick<TransportDependencies, 'clock' | 'network' | 'tls'> {}
 
-type AskSettings = WithDefaults<AskOptions, 'credentials' | 'signal'>;
+type AskSettings = WithDefaults<AskOptions, 'credentials' | 'certificateNames' | 'signal'>;
 
 const readAskOptions: OptionsReader<AskOptions, AskSettings> = defineOptions(
   'ask',
@@ -50,6 +52,7 @@ const readAskOptions: OptionsReader<AskOptions, AskSettings> = defineOptions(
       question: z.custom<Uint8Array>(...is.bytes),
       timeoutMs: z._default(z.number().check(z.gt(0), z.lte(maxTimeMs)), 5000),
       credentials: z.optional(z.custom<TlsCredentials>(...is.object)),
+      certificateNames: z.optional(z.array(z.string())),
       use: z._default(z.enum(tlsUses), 'required'),
       plaintext: z._default(z.enum(plaintextPolicies), 'loopback-only'),
       signal: z.optional(z.custom<AbortSignal>(...is.signal)),
@@ -64,8 +67,8 @@ const passing: readonly ConnectFailure[] = ['refused', 'unreachable', 'lost', 't
  * Sends a one-off request to a node, over a separate connection and without being its peer. A new node can learn about
  * its cluster in this way. The node handles it with its option {@link TransportOptions.respond}.
  *
- * The request and the response have at most 8 KiB. No `clusterId` and no name is checked: both sides accept any
- * certificate of a trusted CA.
+ * The request and the response have at most 8 KiB. No `clusterId` is checked. Without `certificateNames`, both sides
+ * accept any certificate of a trusted CA.
  *
  * @throws TransportError `TRANSPORT_UNANSWERED`, `TRANSPORT_INVALID_OPTION`, `TRANSPORT_PLAINTEXT_REFUSED`; the
  * signal's reason
@@ -86,7 +89,7 @@ export async function ask(options: AskOptions, dependencies: AskDependencies = {
     reaching,
     { clock, network, security, links },
     {
-      attempt: (chosen) => reach(reaching, chosen, (secured) => converse(secured, question)),
+      attempt: (chosen) => reach(reaching, chosen, (secured) => converse(secured, settings)),
       failureOf: (response) => (isUint8Array(response) ? {} : response),
     },
   );
@@ -98,11 +101,14 @@ export async function ask(options: AskOptions, dependencies: AskDependencies = {
   });
 }
 
-async function converse({ link, peer }: SecureLink, request: Uint8Array): Promise<Uint8Array | FailedAttempt> {
+async function converse(
+  { link, peer }: SecureLink,
+  { question, certificateNames }: AskSettings,
+): Promise<Uint8Array | FailedAttempt> {
   try {
-    const distrusted = peer && checkPeerCertificate(peer);
+    const distrusted = peer && checkPeerCertificate(peer, undefined, certificateNames);
     if (distrusted !== undefined) return failed(distrusted);
-    link.write([encodeContent('question', request)]);
+    link.write([encodeContent('question', question)]);
     return parseResponse(await readHandshake(link));
   } finally {
     link.destroy();
@@ -120,9 +126,11 @@ function failed({ reason, detail }: Refusal): FailedAttempt {
 }
 
 function securityOf(
-  { address, credentials, use, plaintext }: AskSettings,
+  { address, credentials, certificateNames, use, plaintext }: AskSettings,
   tls: AskDependencies['tls'],
 ): LinkSecurity | undefined {
+  if (credentials === undefined && certificateNames !== undefined)
+    throw invalidOption("'certificateNames' need 'credentials'");
   const isOptional = use === 'preferred';
   if (credentials === undefined || isOptional) {
     assertPlaintextAllowed({ secure: false, plaintext }, address, 'the node');

@@ -5,7 +5,7 @@ import type { Refusal } from '../wire/hello.ts';
 /**
  * Checks whether the certificate of a peer belongs to this node id.
  *
- * @param id - the id in the hello; undefined before the hello, when only the certificate itself is checked
+ * @param id - the id in the hello; undefined without a hello
  * @param names - the names of which the certificate must have one
  * @returns the reason for a refusal; undefined when the certificate is valid
  */
@@ -14,7 +14,7 @@ export function checkPeerCertificate(peer: TlsPeer, id?: NodeId, names?: readonl
   if (names === undefined || names.some((name) => peer.names.includes(name))) return undefined;
   return {
     reason: 'certificate-name',
-    detail: `node ${id} needs a certificate with the name ${quoted(names)}; this one has: ${peer.names.join(', ') || 'none'}`,
+    detail: `${id === undefined ? 'the node' : `node ${id}`} needs a certificate with the name ${quoted(names)}; this one has: ${peer.names.join(', ') || 'none'}`,
   };
 }
 

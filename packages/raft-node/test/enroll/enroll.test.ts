@@ -1,0 +1,216 @@
+import { defineTable, type StartedRaftNode, startStore } from '@streambus/raft-node';
+import { DiskError } from '@streambus/runtime';
+import { createRecordingLogger } from '@streambus/runtime/testing';
+import { createCertificateAuthority } from '@streambus-testing/certificates';
+import { describe, expect, it } from 'vitest';
+import { encode } from '../journal.ts';
+import { addressAt, type NodeOptions, peersOf, World } from '../simulation/world.ts';
+
+const three = [1, 2, 3];
+const until = <Result>(world: World, promise: Promise<Result>) => world.clock.until(promise, { limitMs: 60_000 });
+const statusOf = (world: World, id: number) => world.process(id).node.status();
+const write = (world: World, id: number, value: string) =>
+  until(world, world.process(id).node.proposeOnce(encode(value)));
+
+function start(world: World, id: number, options: Partial<NodeOptions> = {}): Promise<StartedRaftNode> {
+  const common = { tickIntervalMs: 250, electionTimeoutTicks: 4, logger: createRecordingLogger() };
+  return world.start(id, { ...common, peers: peersOf(...three), whenEmpty: 'enroll', ...options });
+}
+
+/** A cluster with one entry, which node 1 leads. */
+async function found(ids = three, optionsOf = (_id: number): Partial<NodeOptions> => ({})): Promise<World> {
+  const world = new World();
+  for (const id of ids) await start(world, id, { peers: peersOf(...ids), ...optionsOf(id) });
+  await write(world, 1, 'kept');
+  await until(world, world.process(1).node.transferLeadership(1));
+  for (const { node } of world.running) await until(world, node.readBarrier());
+  return world;
+}
+
+async function untilVoter(world: World, node: StartedRaftNode): Promise<void> {
+  await until(world, node.readBarrier());
+  await until(
+    world,
+    node.waitFor(({ nodeId, members }) => members.voters.includes(nodeId)),
+  );
+}
+
+async function expectToWait(world: World, node: StartedRaftNode, reason: string): Promise<void> {
+  await world.clock.advance(3000);
+  const error = { code: 'RAFT_NODE_NOT_LEADER', retriable: true, message: expect.stringContaining(reason) };
+  await expect(until(world, node.propose(encode('never')))).rejects.toMatchObject(error);
+  expect(node.status().phase).toBe('starting');
+}
+
+describe('founding', () => {
+  it('waits for all peers, and so do the calls of a store', async () => {
+    await using world = new World();
+    const { clock, network } = world;
+    const common = { clusterId: 'test', directory: '/raft', peers: peersOf(1, 2), whenEmpty: 'enroll' } as const;
+    const open = (nodeId: number) =>
+      until(world, startStore({ ...common, nodeId }, { clock, network, disk: world.diskOf(nodeId) }));
+    const table = defineTable<number>({ name: 'numbers' });
+    const one = await open(1);
+    const calls = Promise.all([one.transact((tx) => tx.set(table, 'a', 1)), one.read(() => {})]);
+    await expectToWait(world, one.node, 'node 2: 127.0.0.1:7002 does not respond');
+    const two = await open(2);
+    await until(world, calls);
+    expect(
+      await until(
+        world,
+        two.read((view) => view.get(table, 'a')),
+      ),
+    ).toBe(1);
+    await until(world, Promise.all([one.stop(), two.stop()]));
+  });
+
+  it('waits until the peers agree, and needs no cleanup after the correction', async () => {
+    await using world = new World();
+    await start(world, 1);
+    await expectToWait(world, await start(world, 2, { peers: peersOf(1, 2) }), 'other peers (1, 2, 3)');
+    await world.stop(2);
+    await start(world, 2);
+    await untilVoter(world, await start(world, 3));
+  });
+
+  it('is not repeated by a wiped majority', async () => {
+    await using world = await found();
+    for (const id of [1, 2]) await world.wipe(id);
+    world.partition([3]);
+    await start(world, 1);
+    const two = await start(world, 2);
+    await expectToWait(world, two, 'node 3: 127.0.0.1:7003 does not respond');
+    world.partition([]);
+    await expectToWait(world, two, 'node 3: it belongs to a cluster, and knows no leader');
+  });
+
+  it('is refused for a node alone', async () => {
+    await expect(start(new World(), 1, { peers: peersOf(1) })).rejects.toThrow("'enroll' needs at least two");
+  });
+});
+
+describe('joining', () => {
+  it('makes a voter of a node that knows one follower, and does not undo a later demotion', async () => {
+    await using world = await found();
+    await untilVoter(world, await start(world, 4, { peers: peersOf(3, 4) }));
+    await world.clock.advance(1000);
+    await until(world, world.process(1).node.changeMembership([{ type: 'demote', id: 4 }]));
+    await world.crash(4);
+    await until(world, (await start(world, 4, { peers: peersOf(3, 4) })).readBarrier());
+    await world.clock.advance(1000);
+    expect(statusOf(world, 4).members.learners).toEqual([4]);
+  });
+
+  it('replaces a wiped node while a member is down, which then catches up from a snapshot', async () => {
+    const options = { peers: peersOf(1, 2, 3, 4, 5), snapshotAfterEntries: 4 };
+    await using world = await found([1, 2, 3, 4, 5], () => options);
+    await world.crash(5);
+    await world.wipe(1);
+    await untilVoter(world, await start(world, 1, options));
+    for (const value of 'abcdefghijkl') await write(world, 1, value);
+    for (const id of [2, 3]) await world.crash(id);
+    await start(world, 5, options);
+    await until(world, world.process(1).node.readBarrier());
+    await until(world, world.process(1).node.transferLeadership(1));
+    await write(world, 5, 'last');
+    expect(world.process(5).entries().join('')).toBe('keptabcdefghijkllast');
+  });
+
+  it('begins in the term of its leader, and does not campaign as the voter of earlier entries', async () => {
+    await using world = await found();
+    for (const letter of 'ab') await write(world, 1, letter.repeat(600_000));
+    await world.wipe(3);
+    const node = await start(world, 3);
+    const first = await until(
+      world,
+      node.waitFor(({ phase }) => phase === 'running'),
+    );
+    expect(first).toMatchObject({ lastIndex: 0, term: statusOf(world, 1).term });
+    world.beforeOperation = () => {
+      if (node.status().lastIndex > 1) world.partition([3]);
+    };
+    await world.clock.advance(4000);
+    expect(world.process(3).entries()).toHaveLength(2);
+    expect(node.status()).toMatchObject({ role: 'follower', members: { voters: three } });
+    world.beforeOperation = () => {};
+    world.partition([]);
+    await world.crash(3);
+    await untilVoter(world, await start(world, 3));
+  });
+
+  it.each(['all', 'only a follower'])('does not displace a running node that reaches %s', async (whom) => {
+    await using world = await found();
+    if (whom !== 'all') world.cut((one, other) => one + other === 4);
+    const { lastIndex } = statusOf(world, 1);
+    const connected = world.process(2).node.transport.connectedPeers();
+    const twin = await start(world, 9, { nodeId: 3, peers: { ...peersOf(1, 2), 3: addressAt(7009) } });
+    await expectToWait(world, twin, 'connected to another process with this nodeId');
+    expect(world.process(2).node.transport.connectedPeers()).toEqual(connected);
+    await world.crash(3);
+    await world.clock.advance(1500);
+    await start(world, 3);
+    await world.clock.advance(3000);
+    expect(statusOf(world, 1).lastIndex).toBe(lastIndex);
+  });
+
+  it('waits for a leader that has the option', async () => {
+    await using world = await found([1, 2], () => ({ whenEmpty: 'bootstrap' }));
+    const node = await start(world, 3);
+    await expectToWait(world, node, "node 1: it does not run with whenEmpty 'enroll'");
+    await world.stop(1);
+    const one = await start(world, 1);
+    await until(world, one.readBarrier());
+    await until(world, one.transferLeadership(1));
+    await untilVoter(world, node);
+  });
+});
+
+describe('authentication', () => {
+  const ca = createCertificateAuthority({ name: 'Test CA' });
+  const certified = (id: number) => ({ tls: { credentials: ca.issue({ names: [`node-${id}`] }) } });
+  const named = (names: Record<number, number>) => ({
+    tls: { ...certified(names[3] ?? 3).tls, certificateName: (id: number) => `node-${names[id] ?? id}` },
+  });
+
+  it.each<[string, Partial<NodeOptions>]>([
+    ['it has another clusterId', { ...certified(3), clusterId: 'other' }],
+    ['it requires a certificate with the name node-3', named({ 3: 8 })],
+    ["needs a certificate with the name 'node-8'", named({ 1: 8 })],
+    ['its admitsUnknown refuses node 4', { ...certified(4), nodeId: 4, peers: peersOf(1, 4) }],
+  ])('keeps a node out: %s', async (reason, options) => {
+    await using world = await found([1, 2], (id) => ({ ...certified(id), admitsUnknown: (node) => node.id === 3 }));
+    await expectToWait(world, await start(world, 3, options), reason);
+    expect(statusOf(world, 1).members.learners).toEqual([]);
+    await world.stop(3);
+    await untilVoter(world, await start(world, 3, certified(3)));
+  });
+});
+
+describe('a node that waits', () => {
+  it('warns, holds the lock, and ends its calls and timers when it stops', async () => {
+    const world = new World();
+    const logger = createRecordingLogger();
+    const node = await start(world, 1, { logger, peers: peersOf(1, 2) });
+    await expect(start(world, 1)).rejects.toMatchObject({ code: 'RAFT_NODE_STORAGE_LOCKED' });
+    await expect(node.readBarrier({ signal: AbortSignal.abort() })).rejects.toThrow('node 1 waits to enroll');
+    const calls = Promise.allSettled([node.readBarrier(), node.proposeOnce(encode('a')), node.waitFor(() => false)]);
+    await world.clock.advance(61_000);
+    expect(logger.lines.filter(({ fields }) => fields['code'] === 'SB_RAFT_ENROLL_WAITS')).toHaveLength(1);
+    await world.stop(1);
+    expect(await until(world, calls)).toMatchObject(three.map(() => ({ reason: { code: 'RAFT_NODE_STOPPED' } })));
+    expect([node.status().phase, world.network.openEnds, world.clock.pendingTimers]).toEqual(['stopped', 0, 0]);
+  });
+
+  it('fails if it cannot write its identity', async () => {
+    await using world = new World();
+    const node = await start(world, 1);
+    const events: string[] = [];
+    node.subscribe(({ type }) => events.push(type));
+    world.beforeOperation = (id) => {
+      if (id === 1) throw new DiskError('DISK_IO', 'broken');
+    };
+    for (const id of [2, 3]) await start(world, id);
+    await expect(until(world, node.readBarrier())).rejects.toMatchObject({ code: 'RAFT_NODE_STORAGE_FAILED' });
+    expect([node.status().phase, events]).toEqual(['failed', ['failed']]);
+  });
+});

@@ -1,0 +1,50 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { Admissions } from '../../src/enrollment/admissions.ts';
+import { Responder } from '../../src/enrollment/responder.ts';
+import { Introductions } from '../../src/peers/introductions.ts';
+import { runEnrollScenario } from './scenario.ts';
+
+const seeds = Number(process.env['RAFT_ENROLL_SEEDS'] ?? 200);
+const first = Number(process.env['TEST_SEED'] ?? 1);
+const seedsPerTest = 10;
+
+async function runSeeds(from: number, end: number): Promise<number> {
+  let enrolled = 0;
+  for (let seed = from; seed < end; seed++) enrolled += await runEnrollScenario(seed);
+  return enrolled;
+}
+
+afterEach(() => void vi.restoreAllMocks());
+
+for (let from = first; from < first + seeds; from += seedsPerTest) {
+  const end = Math.min(from + seedsPerTest, first + seeds);
+  it(`seeds ${from} to ${end - 1}: there is one cluster, and wiped nodes become voters again`, async () => {
+    expect(await runSeeds(from, end)).toBeGreaterThan(0);
+  });
+}
+
+it('finds a planted bug: a member without a leader says that it is new', async () => {
+  const { respond } = Responder.prototype;
+  vi.spyOn(Responder.prototype, 'respond').mockImplementation(function (this: Responder, request, asker, storage) {
+    const response = respond.call(this, request, asker, storage);
+    const isLeaderless = response.type === 'wait' && response.reason.includes('knows no leader');
+    return isLeaderless ? respond.call(this, request, asker, 'empty') : response;
+  });
+  await expect(runSeeds(1, 50)).rejects.toThrow(/has started without a majority|entries are lost/);
+});
+
+it('finds a planted bug: the leader admits a wiped voter without removing it', async () => {
+  let index = 1;
+  vi.spyOn(Admissions.prototype, 'respond').mockImplementation(() => ({ type: 'admitted', index: ++index, term: 1 }));
+  await expect(runSeeds(1, 50)).rejects.toThrow(/entries are lost|is lost|another history|has started/);
+});
+
+it('finds a planted bug: a member that has missed a replacement keeps rejecting the new directory', async () => {
+  const { receive } = Introductions.prototype;
+  vi.spyOn(Introductions.prototype, 'receive').mockImplementation(function (this: Introductions, from, message) {
+    if (message.type !== 'introduce') return receive.call(this, from, message);
+    const { enrolledAt, ...rest } = message;
+    receive.call(this, from, rest);
+  });
+  await expect(runSeeds(1, 50)).rejects.toThrow(/90000/);
+});
