@@ -163,6 +163,14 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
     expect(sent.map(({ sentMessages, queuedMessages }) => sentMessages + queuedMessages)).toEqual([0, 0, 0, 0]);
   });
 
+  it('takes the definition of another copy of the package for its own', async () => {
+    const { one, two, clock } = await startPair();
+    const copy = { ...double, codec: { ...double.codec } };
+    two.messenger.handle(copy, (number) => 2 * number);
+    expect(() => two.messenger.handle(double, never)).toThrow('has a handler already');
+    expect(await clock.until(one.messenger.request(2, copy, 4))).toBe(8);
+  });
+
   it('names the cause of each call that cannot reach a handler', async () => {
     const strict = defineRequest({ name: 'blob' });
     const { one, two, failure } = await startPair({ channels: [double, strict], maxMessageBytes: 500 });

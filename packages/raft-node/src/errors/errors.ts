@@ -36,7 +36,7 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  * - `RAFT_NODE_CHANGE_PENDING`: another membership change is in progress. Rejected, retriable.
  * - `RAFT_NODE_CHANGE_INVALID`: the membership change is invalid, or does not fit the current membership. Rejected.
  * - `RAFT_NODE_NOT_CAUGHT_UP`: a node is not connected, or lacks more than 1,000 committed entries, so it cannot
- *   become a voter. Rejected, retriable.
+ *   become a voter; or a store that has not joined is asked for a local export. Rejected, retriable.
  * - `RAFT_NODE_NO_MAJORITY`: a membership change would leave no majority that responds and stores entries. Rejected,
  *   retriable.
  * - `RAFT_NODE_REMOVED`: this node was removed from the cluster. Unknown for proposals in flight, rejected for later

@@ -47,7 +47,7 @@ export interface StoreStopOptions {
 export interface ExportOptions extends StoreCallOptions {
   /**
    * Exports {@link Store.local}, which may lack acknowledged transactions. It needs no other node, and also works
-   * after this one has failed or stopped. Default false.
+   * after this one has failed or stopped. Before it has joined, the error is `RAFT_NODE_NOT_CAUGHT_UP`. Default false.
    */
   readonly local?: boolean | undefined;
 }

@@ -1,4 +1,4 @@
-import { defineTable, foundStore, startRaftNode, startStore } from '@streambus/raft-node';
+import { defineTable, foundStore, startRaftNode, startStore, streamExport } from '@streambus/raft-node';
 import { startTestStores } from '@streambus/raft-node/testing';
 import {
   createManualClock,
@@ -145,4 +145,41 @@ it('stops on the log of another state machine', async () => {
     code: 'RAFT_NODE_STATE_MACHINE_FAILED',
     message: expect.stringContaining('another state machine'),
   });
+});
+
+it('streams the bytes of an export in small pieces, as of the call, until the signal aborts', async () => {
+  await using cluster = await startTestStores({ storage: 'memory', messageDelayMs: 1 });
+  const { clock } = cluster;
+  const fill = (text: string) =>
+    cluster.store(1).transact((tx) => {
+      for (let key = 0; key < 100; key++) tx.set(texts, `${key}`, text.repeat(1000));
+    });
+  const collect = async (stream: AsyncIterable<Uint8Array>): Promise<Uint8Array[]> => {
+    const pieces: Uint8Array[] = [];
+    for await (const piece of stream) pieces.push(piece);
+    return pieces;
+  };
+  await clock.until(fill('a'));
+  const controller = new AbortController();
+  const stream = await clock.until(streamExport(cluster.store(2), { signal: controller.signal }));
+  const whole = await clock.until(cluster.store(1).export());
+  await clock.until(fill('b'));
+  const pieces = await clock.until(collect(stream));
+  expect(Buffer.concat(pieces).equals(whole)).toBe(true);
+  expect(Math.max(...pieces.map(({ length }) => length))).toBeLessThan(20_000);
+  controller.abort();
+  await expect(collect(stream)).rejects.toMatchObject({ code: 'RAFT_NODE_ABORTED' });
+  expect((await collect(await streamExport({ export: async () => whole })))[0]).toBe(whole);
+});
+
+it('refuses a local export before the node has joined, but not that of an empty store', async () => {
+  const { clock, ports, peers, identity } = createWorld();
+  const joining = await clock.until(startStore({ ...identity(2), whenEmpty: 'join' }, ports));
+  const refusal = { code: 'RAFT_NODE_NOT_CAUGHT_UP' };
+  await expect(joining.export({ local: true })).rejects.toMatchObject(refusal);
+  await expect(streamExport(joining, { local: true })).rejects.toMatchObject(refusal);
+  await clock.until(joining.stop());
+  const empty = await clock.until(startStore({ ...identity(1), peers: { 1: peers[1] } }, ports));
+  expect(await clock.until(empty.export({ local: true }))).toEqual(await clock.until(empty.export()));
+  await clock.until(empty.stop());
 });

@@ -414,7 +414,7 @@ it('calls end after timeoutMs, and refuse options that they would ignore', async
   ];
   for (const [options, reason] of cases)
     expect(await cluster.clock.until(calls(options as never))).toMatchObject([{ reason }, { reason }, { reason }]);
-  expect(() => store.watch(accounts, { prefix: 'a' } as never)).toThrow('watch has no option prefix');
+  expect(() => store.watch(accounts, { from: 'a' } as never)).toThrow('watch has no option from');
 });
 
 it('status counts rows, bytes and callers', async () => {

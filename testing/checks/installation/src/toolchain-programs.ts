@@ -143,13 +143,47 @@ export async function POST() {
   return new Response(await roundTrip('next'));
 }
 `,
+  // Next.js gives the route and the page their own copies of this file and of the packages.
+  'app/store.js': `
+import { defineTable, startStore } from '@streambus/raft-node';
+import { defineRequest } from '@streambus/transport';
+
+export const flags = defineTable({ name: 'flags', indexes: { value: (value) => value } });
+export const echo = defineRequest({ name: 'echo' });
+const options = { clusterId: 'web', nodeId: 1, directory: 'store-data', peers: { 1: '127.0.0.1:0' } };
+export const getStore = () => (globalThis.store ??= startStore({ ...options, tables: [flags], channels: [echo] }));
+`,
+  'app/flags/route.js': `
+import { echo, flags, getStore } from '../store.js';
+
+export async function POST() {
+  const store = await getStore();
+  store.node.messenger.handle(echo, (_from, text) => text);
+  await store.transact((tx) => tx.set(flags, 'theme', 'dark'));
+  return new Response('stored');
+}
+`,
+  'app/layout.js': 'export default ({ children }) => <html><body>{children}</body></html>;',
+  'app/page.js': `
+import { echo, flags, getStore } from './store.js';
+
+export const dynamic = 'force-dynamic';
+
+export default async function Page() {
+  const store = await getStore();
+  const [row] = await store.read((view) => view.list(flags, { index: 'value', equals: 'dark' }));
+  return <p>{await store.node.messenger.request(1, echo, row.key + ' is ' + row.value)}</p>;
+}
+`,
   'next-request.cjs': `
 const app = require('next')({ dev: false });
 app.prepare().then(() => {
   const server = require('node:http').createServer(app.getRequestHandler());
   server.listen(0, '127.0.0.1', async () => {
-    const response = await fetch('http://127.0.0.1:' + server.address().port + '/orders', { method: 'POST' });
-    console.log(await response.text());
+    for (const [method, path] of [['POST', '/orders'], ['POST', '/flags'], ['GET', '/']]) {
+      const response = await fetch('http://127.0.0.1:' + server.address().port + path, { method });
+      console.log(await response.text());
+    }
     process.exit();
   });
 });

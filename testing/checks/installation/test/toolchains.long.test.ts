@@ -54,7 +54,10 @@ beforeAll(async () => {
     startBroker(),
   ]);
   await packBroker(application.path);
-  const packed = await packLibraries(application.path, ['@streambus/client', '@streambus/kafkajs']);
+  const names = ['client', 'kafkajs', 'raft-node', 'raft', 'log', 'transport', 'runtime'].map(
+    (name) => `@streambus/${name}`,
+  );
+  const packed = await packLibraries(application.path, names);
   const packages = packed.map((file) => (file.includes('streambus-kafkajs') ? `kafkajs@file:${file}` : file));
   await install(application.path, ...packages, ...toolchains);
   for (const [name, text] of Object.entries(toolchainFiles)) {
@@ -96,9 +99,11 @@ it('compresses without the native library, and finds it beside a bundle', async 
   expect(await run(deployed, process.execPath, 'snappy.cjs')).toBe('sent natively\n');
 });
 
-it('runs in a route of Next.js', async () => {
+it('runs in a route of Next.js, where a route and a page also share a store', async () => {
   await tool('next', 'build');
-  expect(await run(application, process.execPath, 'next-request.cjs')).toContain(expected);
+  const responses = await run(application, process.execPath, 'next-request.cjs');
+  expect(responses).toContain(expected);
+  expect(responses).toContain('<p>theme is dark</p>');
 });
 
 it('runs in Jest with real and fake timers', async () => {

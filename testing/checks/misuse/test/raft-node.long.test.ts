@@ -86,6 +86,11 @@ async function exported(t: Trial): Promise<Uint8Array> {
   return await store.export();
 }
 
+async function stoppedStore(t: Trial): Promise<Store> {
+  await using store = await startStore(storeOptions(t), ports(t));
+  return store;
+}
+
 await misuse('@streambus/raft-node', {
   opaque: ['Table', 'RaftChannels', 'Pick', 'RaftTransport', 'DiscoveryTransport', 'TlsCredentials'],
   examples: {
@@ -139,11 +144,12 @@ await misuse('@streambus/raft-node', {
     },
     'startStore().transact': () => [increment, signal()],
     'startStore().read': () => [() => 1, signal()],
-    'startStore().watch': () => [table, signal()],
+    'startStore().watch': () => [table, { ...signal(), prefix: 'a', requireLeader: true }],
     'startStore().export': () => [signal()],
     'startStore().local.get': () => [table, 'a'],
     'startStore().local.list': () => [table, { prefix: 'a' }],
     defineTable: () => [{ name: 'numbers' }],
+    streamExport: async (t) => [await stoppedStore(t), { ...signal(), local: true }],
     foundStore: async (t) => [
       { ...identity, directory: `${t.directory()}/copy`, peers: { 1: ownAddress }, state: await exported(t) },
       environment(t),

@@ -1,0 +1,19 @@
+import { runInNewContext } from 'node:vm';
+import { expect, it, vi } from 'vitest';
+import * as z from 'zod/mini';
+import { defineTable, definitionOf } from './table.ts';
+
+it('accepts a table of another copy of the package, but not its spread', async () => {
+  vi.resetModules();
+  const copy = await import('./table.ts');
+  expect(copy.defineTable).not.toBe(defineTable);
+  const table = copy.defineTable({ name: 'flags' });
+  expect(definitionOf(table).encode('a', true)).toBe('true');
+  expect(() => definitionOf({ ...table })).toThrow('a table of defineTable');
+});
+
+it('stores objects of another realm through a schema', () => {
+  const table = definitionOf(defineTable({ name: 'loose', schema: z.looseObject({}) }));
+  expect(table.encode('a', runInNewContext('({ seats: [{ row: 1 }] })'))).toBe('{"seats":[{"row":1}]}');
+  expect(() => table.encode('a', runInNewContext('({ seats: new Map() })'))).toThrow('an instance of Map');
+});
