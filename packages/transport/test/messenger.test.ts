@@ -166,7 +166,7 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
   it('takes the definition of another copy of the package for its own', async () => {
     const { one, two, clock } = await startPair();
     const copy = { ...double, codec: { ...double.codec } };
-    two.messenger.handle(copy, (number) => 2 * number);
+    two.messenger.handle(copy, (_from, number) => 2 * number);
     expect(() => two.messenger.handle(double, never)).toThrow('has a handler already');
     expect(await clock.until(one.messenger.request(2, copy, 4))).toBe(8);
   });

@@ -1,11 +1,10 @@
 import { runInNewContext } from 'node:vm';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { defineTable, definitionOf } from './table.ts';
 
 it('accepts a table of another copy of the package, but not its spread', async () => {
-  vi.resetModules();
-  const copy = await import('./table.ts');
+  const copy: typeof import('./table.ts') = await import(new URL('./table.ts?copy', import.meta.url).href);
   expect(copy.defineTable).not.toBe(defineTable);
   const table = copy.defineTable({ name: 'flags' });
   expect(definitionOf(table).encode('a', true)).toBe('true');

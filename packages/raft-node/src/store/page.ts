@@ -52,7 +52,10 @@ export function paginate(rows: readonly PageRow[]): [firstKey: string, page: Pag
   const key = rows[0]?.[0] ?? '';
   const encoding = key.isWellFormed() ? 'utf8' : 'utf16le';
   const firstKey = Buffer.from(key, encoding).toString(encoding);
-  return [[firstKey, rows.map(encodeRow).join('')]];
+  // So may a value, and `join` copies only if it has several parts.
+  const parts =
+    rows.length > 1 ? rows.map(encodeRow) : rows.flat().flatMap((field) => [encodeLength(field.length), field]);
+  return [[firstKey, parts.join('')]];
 }
 
 function exceedsPage(rows: number, length: number): boolean {

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 const numbers = defineTable<number>({ name: 'numbers' });
 
 it('finishes running calls, refuses later ones, and hands over to a voter that is alive', async () => {
-  await using cluster = await startTestStores({ storage: 'memory', messageDelayMs: 1 });
+  await using cluster = await startTestStores({ messageDelayMs: 1 });
   const { clock } = cluster;
   const leader = await cluster.leader();
   const [dead = 0, heir = 0] = [1, 2, 3].filter((id) => id !== leader);
@@ -19,7 +19,8 @@ it('finishes running calls, refuses later ones, and hands over to a voter that i
   await clock.until(Promise.all([...running, stopping, late]));
   expect(clock.monotonicMs() - startMs).toBeLessThan(100);
   expect(cluster.store(heir).node.status().role).toBe('leader');
-  expect(cluster.store(heir).local.get(numbers, 'n')).toBe(2);
+  await cluster.restart(dead);
+  expect(await clock.until(cluster.store(heir).read((view) => view.get(numbers, 'n')))).toBe(2);
 });
 
 it.each([
