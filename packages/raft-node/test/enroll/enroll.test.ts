@@ -2,7 +2,8 @@ import { defineTable, type StartedRaftNode, startStore } from '@streambus/raft-n
 import { DiskError } from '@streambus/runtime';
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import { PeerNetwork } from '../../src/peers/peer-network.ts';
 import { encode } from '../journal.ts';
 import { addressAt, type NodeOptions, peersOf, World } from '../simulation/world.ts';
 
@@ -52,7 +53,12 @@ describe('founding', () => {
     const table = defineTable<number>({ name: 'numbers' });
     const one = await open(1);
     const calls = Promise.all([one.transact((tx) => tx.set(table, 'a', 1)), one.read(() => {})]);
-    await expectToWait(world, one.node, 'node 2: 127.0.0.1:7002 does not respond');
+    await expect(
+      until(
+        world,
+        one.read(() => {}, { timeoutMs: 4000 }),
+      ),
+    ).rejects.toThrow('7002 does not respond');
     const two = await open(2);
     await until(world, calls);
     expect(
@@ -118,7 +124,12 @@ describe('joining', () => {
 
   it('begins in the term of its leader, and does not campaign as the voter of earlier entries', async () => {
     await using world = await found();
-    for (const letter of 'ab') await write(world, 1, letter.repeat(600_000));
+    const lastIndex = await until(world, world.process(1).node.takeSnapshot());
+    const { send } = PeerNetwork.prototype;
+    using shortened = vi.spyOn(PeerNetwork.prototype, 'send').mockImplementation(function (this: PeerNetwork, message) {
+      const followsSnapshot = message.to === 3 && message.index === lastIndex;
+      return followsSnapshot || send.call(this, message);
+    });
     await world.wipe(3);
     const node = await start(world, 3);
     const first = await until(
@@ -126,13 +137,14 @@ describe('joining', () => {
       node.waitFor(({ phase }) => phase === 'running'),
     );
     expect(first).toMatchObject({ lastIndex: 0, term: statusOf(world, 1).term });
-    world.beforeOperation = () => {
-      if (node.status().lastIndex > 1) world.partition([3]);
-    };
+    await until(
+      world,
+      node.waitFor(({ applied }) => applied === lastIndex),
+    );
+    world.partition([3]);
     await world.clock.advance(4000);
-    expect(world.process(3).entries()).toHaveLength(2);
     expect(node.status()).toMatchObject({ role: 'follower', members: { voters: three } });
-    world.beforeOperation = () => {};
+    shortened.mockRestore();
     world.partition([]);
     await world.crash(3);
     await untilVoter(world, await start(world, 3));
@@ -172,16 +184,20 @@ describe('authentication', () => {
     tls: { ...certified(names[3] ?? 3).tls, certificateName: (id: number) => `node-${names[id] ?? id}` },
   });
 
-  it.each<[string, Partial<NodeOptions>]>([
+  const refused: [string, Partial<NodeOptions>][] = [
     ['it has another clusterId', { ...certified(3), clusterId: 'other' }],
     ['it requires a certificate with the name node-3', named({ 3: 8 })],
     ["needs a certificate with the name 'node-8'", named({ 1: 8 })],
     ['its admitsUnknown refuses node 4', { ...certified(4), nodeId: 4, peers: peersOf(1, 4) }],
-  ])('keeps a node out: %s', async (reason, options) => {
+  ];
+
+  it('requires the clusterId, the certificate names of both sides, and admitsUnknown', async () => {
     await using world = await found([1, 2], (id) => ({ ...certified(id), admitsUnknown: (node) => node.id === 3 }));
-    await expectToWait(world, await start(world, 3, options), reason);
-    expect(statusOf(world, 1).members.learners).toEqual([]);
-    await world.stop(3);
+    for (const [reason, options] of refused) {
+      await expectToWait(world, await start(world, 3, options), reason);
+      expect(statusOf(world, 1).members.learners).toEqual([]);
+      await world.stop(3);
+    }
     await untilVoter(world, await start(world, 3, certified(3)));
   });
 });

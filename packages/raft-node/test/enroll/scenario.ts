@@ -111,11 +111,18 @@ class Scenario {
     }
   }
 
-  /** The smallest intact majority enrolls the empty nodes. The next majority may include members that missed it. */
+  /** The smallest intact majority enrolls the empty nodes. The next majority includes members that missed it. */
   async #recover(): Promise<void> {
     const intact = this.#shuffled(this.#ids.filter((id) => !this.#enrolling.has(id)));
-    await this.#runOnly([...intact.slice(0, this.#majority), ...this.#enrolling]);
-    await this.#runOnly(this.#shuffled(this.#ids).slice(0, this.#majority));
+    const empty = [...this.#enrolling];
+    await this.#runOnly([...intact.slice(0, this.#majority), ...empty]);
+    // The new voters get the longest logs, so that the others have to elect one of them.
+    const next = [...empty, ...intact.toReversed()].slice(0, this.#majority);
+    const lagging = next.at(-1);
+    await this.#runOnly(
+      [...intact.slice(0, this.#majority), ...empty].filter((id) => id !== lagging || empty.length === 0),
+    );
+    await this.#runOnly(next);
   }
 
   async #runOnly(ids: readonly number[]): Promise<void> {

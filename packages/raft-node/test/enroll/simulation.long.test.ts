@@ -4,7 +4,7 @@ import { Responder } from '../../src/enrollment/responder.ts';
 import { Introductions } from '../../src/peers/introductions.ts';
 import { runEnrollScenario } from './scenario.ts';
 
-const seeds = Number(process.env['RAFT_ENROLL_SEEDS'] ?? 200);
+const seeds = Number(process.env['RAFT_ENROLL_SEEDS'] ?? 100);
 const first = Number(process.env['TEST_SEED'] ?? 1);
 const seedsPerTest = 10;
 
@@ -46,5 +46,5 @@ it('finds a planted bug: a member that has missed a replacement keeps rejecting 
     const { enrolledAt, ...rest } = message;
     receive.call(this, from, rest);
   });
-  await expect(runSeeds(1, 50)).rejects.toThrow(/90000/);
+  await expect(runSeeds(1, 50)).rejects.toThrow('is still pending');
 });

@@ -199,6 +199,7 @@ await misuse('@streambus/raft-node', {
       'testing:startTestNode(stateMachine.beginRestore: re*)',
     ],
     'the error names clusterId, nodeId and the other missing options': ['startRaftNode(options: undefined)'],
+    'only the overload with channels needs options': ['testing:startTestStores(options: undefined)'],
     'any value counts as true or false': ['nothing', 'a string', 'a number', 'an object'].map(
       (result) => `createRaftNode().waitFor(condition: returns ${result})`,
     ),
