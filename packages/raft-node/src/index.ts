@@ -78,9 +78,9 @@ export { startStore } from './store/start-store.ts';
 export { streamExport } from './store/stream-export.ts';
 export {
   defineTable,
+  type IndexedTableOptions,
   type Table,
   type TableCodec,
-  type TableIndexOptions,
   type TableOptions,
   type TableSchema,
   type TableSchemaResult,

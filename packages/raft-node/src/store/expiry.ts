@@ -14,8 +14,8 @@ import type { Transactor, TransactorSettings } from './transactor.ts';
 const defaultGraceMs = 10_000;
 const sweepIntervalMs = 100;
 
-/** A batch takes about two milliseconds to prepare, and as long to apply. */
-const maxBatchRows = 128;
+/** Preparing, applying and indexing a batch take a few milliseconds together. */
+const maxBatchRows = 48;
 const maxBatchValueBytes = 128 * 1024;
 
 /** Upper bounds of an entry's bytes besides names and keys. */

@@ -1,14 +1,9 @@
+import { EntrySorter } from './entry-sorter.ts';
 import type { Stored } from './rows.ts';
 import type { StoreMachine } from './store-machine.ts';
 import type { DefinedTable } from './table.ts';
 import type { TableIndex } from './table-index.ts';
 import { TableRows } from './table-rows.ts';
-
-/** An update of the indexes to a later version of the table. */
-interface Pass {
-  readonly target: TableRows;
-  readonly changes: Iterator<readonly [key: string, value: Stored | undefined], void>;
-}
 
 /**
  * The indexes of one table's committed rows on this node. They are derived from the differences between versions of
@@ -23,7 +18,8 @@ export class IndexedTable {
   readonly #entries = new Map<TableIndex, TableRows>();
   readonly #reported = new Set<TableIndex>();
   #indexed = TableRows.empty;
-  #pass: Pass | undefined;
+  /** The remaining steps of an update to a later version of the table. */
+  #pass: Iterator<void> | undefined;
   #finishedPasses = 0;
   #restores = 0;
 
@@ -46,20 +42,12 @@ export class IndexedTable {
     return this.#entries.get(index) ?? TableRows.empty;
   }
 
-  /** Indexes at most one row. @returns false if there was nothing to do */
+  /** Does a small part of the work. @returns false if there was nothing to do */
   step(): boolean {
     if (this.#restores !== this.#machine.restores) this.#reset();
-    if (this.#pass === undefined) {
-      const target = this.rows;
-      if (target === this.#indexed) return false;
-      this.#pass = { target, changes: this.#indexed.isEmpty ? target.scan() : target.changesSince(this.#indexed) };
-    }
-    const change = this.#pass.changes.next();
-    if (change.done) {
-      this.#indexed = this.#pass.target;
-      this.#pass = undefined;
-      this.#finishedPasses++;
-    } else this.#update(...change.value);
+    if (this.#pass === undefined && this.rows === this.#indexed) return false;
+    this.#pass ??= this.#passTo(this.rows);
+    if (this.#pass.next().done) this.#pass = undefined;
     return true;
   }
 
@@ -80,6 +68,31 @@ export class IndexedTable {
     this.#entries.clear();
     this.#indexed = TableRows.empty;
     this.#pass = undefined;
+  }
+
+  *#passTo(target: TableRows): Generator<void, void, void> {
+    if (this.#indexed.isEmpty) yield* this.#build(target);
+    else {
+      for (const [key, stored] of target.changesSince(this.#indexed)) {
+        this.#update(key, stored);
+        yield;
+      }
+    }
+    this.#indexed = target;
+    this.#finishedPasses++;
+  }
+
+  *#build(rows: TableRows): Generator<void, void, void> {
+    const sorters = this.definition.allIndexes.map((index) => ({ index, sorter: new EntrySorter() }));
+    for (const [key, stored] of rows.scan()) {
+      const row = this.#decoder(key, stored);
+      for (const { index, sorter } of sorters) {
+        const entry = row && index.entryOrFailure(key, row, (error) => this.report(index, error));
+        if (entry !== undefined) sorter.add(entry);
+      }
+      yield;
+    }
+    for (const { index, sorter } of sorters) this.#entries.set(index, yield* sorter.finish());
   }
 
   #update(key: string, stored: Stored | undefined): void {

@@ -29,6 +29,7 @@ it('builds in several turns after a snapshot, and serves correct lookups meanwhi
   expect(calls).toBe(1500);
   expect(view.list(table, { index: 'value', equals: 999 })).toEqual([{ key: '999', value: 999 }]);
   expect(calls).toBe(1501);
+  expect(view.list(table, { index: 'value' }).map(({ value }) => value)).toEqual([...Array(1500).keys()]);
   restore(1);
   expect(indexer.catchUp()).toBeDefined();
   expect(view.list(table, { index: 'value', equals: 999 })).toEqual([{ key: '998', value: 999 }]);

@@ -2,6 +2,7 @@ import { checkArgument, is, isObject, type Rule, sortedMapRange } from '@streamb
 import type { IndexRange, ListOptions, LookupOptions, Row } from './api.ts';
 import { checkOptions } from './call-options.ts';
 import { lookupMarker } from './condition.ts';
+import { union } from './entry-sorter.ts';
 import {
   type EntryRange,
   encodePrefix,
@@ -65,7 +66,7 @@ export function lookUp<Value>(
   const layers = indexes.layers.map((layer) => layer.of(table.definition, index)).filter(({ size }) => size > 0);
   const found: Row<Value>[] = [];
   for (const range of [failedEntries, selected]) {
-    let candidates: Candidates = committed.scan(range);
+    let candidates: Iterable<readonly [string, unknown]> = committed.scan(range);
     for (const layer of layers) candidates = union(candidates, sortedMapRange(layer, range), range.reverse === true);
     for (const [candidate] of candidates) {
       const key = keyOfEntry(candidate);
@@ -136,18 +137,4 @@ function* partsOf({ prefix, from, after, before }: IndexRange): Generator<EntryR
   if (from !== undefined) yield { from: encodeValue(from) };
   if (after !== undefined) yield { from: startingWith(encodeValue(after)).before };
   if (before !== undefined) yield { before: encodeValue(before) };
-}
-
-type Candidates = Iterable<readonly [entry: string, unused: unknown]>;
-
-function* union(one: Candidates, other: Candidates, reverse: boolean): Candidates {
-  const rest = one[Symbol.iterator]();
-  let next = rest.next();
-  for (const item of other) {
-    for (; !next.done && (reverse ? next.value[0] >= item[0] : next.value[0] <= item[0]); next = rest.next()) {
-      if (next.value[0] !== item[0]) yield next.value;
-    }
-    yield item;
-  }
-  for (; !next.done; next = rest.next()) yield next.value;
 }

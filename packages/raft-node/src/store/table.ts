@@ -55,10 +55,11 @@ export interface TableOptions<Value, Input = Value> {
 }
 
 /**
- * Functions of a row's value, which must depend on nothing else. They take effect on nodes that have the table in their
- * option `tables`. `set` refuses a value for which one of them throws.
+ * Adds functions of a row's value, which must depend on nothing else. They take effect on nodes that have the table in
+ * their option `tables`. `set` refuses a value for which one of them throws.
  */
-export interface TableIndexOptions<Value, Indexes = TableIndexes<Value>> {
+export interface IndexedTableOptions<Value, Input = Value, Indexes = TableIndexes<Value>>
+  extends TableOptions<Value, Input> {
   /** For lookups with `list`. Each node builds them from its rows, so adding or changing one needs no migration. */
   readonly indexes?: (Indexes & TableIndexes<Value>) | undefined;
   /**
@@ -91,7 +92,7 @@ const schemaRule: Rule = [
   'a Standard Schema, such as one of zod, valibot or arktype',
 ];
 
-const readOptions: OptionsReader<TableOptions<unknown> & TableIndexOptions<unknown>> = defineOptions(
+const readOptions: OptionsReader<IndexedTableOptions<unknown>> = defineOptions(
   'defineTable',
   () =>
     z.strictObject({
@@ -112,7 +113,7 @@ const readOptions: OptionsReader<TableOptions<unknown> & TableIndexOptions<unkno
  * @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID`
  */
 export function defineTable<Value = unknown, Input = Value, Indexes extends TableIndexes<never> = TableIndexes<Value>>(
-  options: TableOptions<Value, Input> & TableIndexOptions<Value, Indexes>,
+  options: IndexedTableOptions<Value, Input, Indexes>,
 ): Table<Value, Input, { readonly [Name in keyof Indexes]: NonNullable<ReturnType<Indexes[Name]>> }> {
   const { name, schema, codec, ...functions } = readOptions(options as TableOptions<unknown>);
   if (schema !== undefined && codec !== undefined) {
@@ -141,7 +142,11 @@ export class DefinedTable {
   readonly allIndexes: readonly TableIndex[];
   readonly #format: ValueFormat;
 
-  constructor(name: string, format: ValueFormat, { indexes = {}, expiresAt }: TableIndexOptions<unknown>) {
+  constructor(
+    name: string,
+    format: ValueFormat,
+    { indexes = {}, expiresAt }: Pick<IndexedTableOptions<unknown>, 'indexes' | 'expiresAt'>,
+  ) {
     this.name = name;
     this.#format = format;
     this.indexes = new Map(

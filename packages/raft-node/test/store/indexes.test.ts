@@ -193,6 +193,9 @@ it('refuses wrong definitions and options, at run time and in types', async () =
   expectTypeOf(list(users, { index: 'age', equals: 1 })).toEqualTypeOf<
     Row<{ mail: string; age?: number | undefined }>[]
   >();
+  const annotated: Table<{ a: number }> = defineTable({ name: 'annotated' });
+  const inferred = defineTable({ name: 'inferred', indexes: { a: (row: { a: number }) => row.a } });
+  expectTypeOf(list(inferred)).toEqualTypeOf(list(annotated));
   const mocks: StoreView['list'][] = [
     <Value>(table: Table<Value, never>, options?: ListOptions) => list<Value>(table, options),
     (table, options) => list(table, options).filter(({ key }) => key.startsWith(options?.from ?? '')),

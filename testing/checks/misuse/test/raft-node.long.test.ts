@@ -148,7 +148,13 @@ await misuse('@streambus/raft-node', {
     'startStore().export': () => [signal()],
     'startStore().local.get': () => [table, 'a'],
     'startStore().local.list': () => [table, { prefix: 'a' }],
-    defineTable: () => [{ name: 'numbers' }],
+    defineTable: {
+      args: () => [{ name: 'numbers' }],
+      async use(defined: typeof table, t) {
+        await using store = await startStore({ ...storeOptions(t), tables: [defined] }, ports(t));
+        await store.transact((tx) => tx.set(defined, 'a', 1));
+      },
+    },
     streamExport: async (t) => [await stoppedStore(t), { ...signal(), local: true }],
     foundStore: async (t) => [
       { ...identity, directory: `${t.directory()}/copy`, peers: { 1: ownAddress }, state: await exported(t) },
@@ -203,6 +209,7 @@ await misuse('@streambus/raft-node', {
     'any value counts as true or false': ['nothing', 'a string', 'a number', 'an object'].map(
       (result) => `createRaftNode().waitFor(condition: returns ${result})`,
     ),
+    'a missing value must not select all rows': ['startStore().local.list(options.equals: undefined)'],
     'no result counts as an empty one': ['*stateMachine.apply: returns nothing)'],
     'called only for snapshots between nodes; all observers are isolated in one place': [
       '*observer.onSnapshotSent: throws)',
