@@ -1,11 +1,27 @@
 import { deepStrictEqual, ok } from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
-import type { ListOptions, Row } from '@streambus/raft-node';
+import type { ListOptions, LookupOptions, Row } from '@streambus/raft-node';
+import { type Rank, valueCount } from './definitions.ts';
+
+export type Lookup = Pick<ListOptions, 'limit' | 'reverse'> & LookupOptions<number, 'rank', number>;
+/** A lookup is refused while any row cannot be indexed. */
+export type LookupResult = readonly Row<number>[] | 'refused';
+
+/** A transaction in which a leader has deleted expired rows. */
+export interface Sweep {
+  readonly keys: readonly string[];
+  /** The highest value that was due when it committed, by that leader's definition. */
+  readonly dueUpTo: number;
+}
+
+/** The id of a writing run, or a sweep. */
+export type Commit = number | Sweep;
 
 /** A call that a function has made on one table, with what it returned. */
 export type Step =
   | { readonly type: 'get'; readonly key: string; readonly found: number | undefined }
   | { readonly type: 'list'; readonly options: ListOptions; readonly found: readonly Row<number>[] }
+  | { readonly type: 'lookup'; readonly rank: Rank; readonly options: Lookup; readonly found: LookupResult }
   | { readonly type: 'set'; readonly key: string; readonly value: number }
   | { readonly type: 'delete'; readonly key: string };
 
@@ -32,13 +48,13 @@ type Model = ReadonlyMap<string, number>;
  *
  * @returns the final state
  */
-export function checkHistory(calls: readonly Call[], order: readonly number[]): Model {
+export function checkHistory(calls: readonly Call[], order: readonly Commit[]): Model {
   const runs = new Map(calls.flatMap((call) => call.runs.map((run) => [run.id, run] as const)));
   let last: Model = new Map();
   const states = [last];
-  for (const id of order) {
-    const next = replay(runs.get(id)?.steps ?? [], last);
-    ok(next !== undefined, `not serializable: run ${id} has committed, but has read another state`);
+  for (const commit of order) {
+    const next = typeof commit === 'number' ? replay(runs.get(commit)?.steps ?? [], last) : expire(commit, last);
+    ok(next !== undefined, `not serializable: run ${commit} has committed, but has read another state`);
     last = next;
     states.push(last);
   }
@@ -55,7 +71,7 @@ export function checkHistory(calls: readonly Call[], order: readonly number[]): 
  * @param earliest - the latest state that a call has seen or produced which ended before this one began
  * @returns the state that the call has seen or produced; undefined if it has failed
  */
-function place(call: Call, earliest: number, order: readonly number[], states: readonly Model[]): number | undefined {
+function place(call: Call, earliest: number, order: readonly Commit[], states: readonly Model[]): number | undefined {
   const { outcome, began } = call;
   ok(outcome !== undefined, `the call at ${began} has never ended`);
   const commits = order.filter((id) => call.runs.some((run) => run.id === id));
@@ -80,10 +96,43 @@ function replay(steps: readonly Step[], before: Model): Model | undefined {
   for (const step of steps) {
     if (step.type === 'set') state.set(step.key, step.value);
     else if (step.type === 'delete') state.delete(step.key);
-    else if (!isDeepStrictEqual(step.found, step.type === 'get' ? state.get(step.key) : listOf(state, step.options)))
-      return undefined;
+    else if (!isDeepStrictEqual(step.found, resultOf(step, state))) return undefined;
   }
   return state;
+}
+
+function expire({ keys, dueUpTo }: Sweep, before: Model): Model {
+  const state = new Map(before);
+  for (const key of keys) {
+    const value = state.get(key);
+    const isDue = value !== undefined && value >= valueCount && value <= dueUpTo;
+    ok(isDue, `not serializable: row ${key} has expired with ${value}, when times up to ${dueUpTo} were due`);
+    state.delete(key);
+  }
+  return state;
+}
+
+function resultOf(step: Extract<Step, { readonly found: unknown }>, state: Model): typeof step.found {
+  if (step.type === 'get') return state.get(step.key);
+  return step.type === 'list' ? listOf(state, step.options) : lookupOf(state, step.rank, step.options);
+}
+
+export function lookupOf(state: Model, rank: Rank, { equals, range, cursor, limit, reverse }: Lookup): LookupResult {
+  const { from = -Infinity, after = -Infinity, before = Infinity } = range ?? {};
+  const matches = (at: number | undefined): boolean =>
+    at !== undefined && at === (equals ?? at) && at >= from && at > after && at < before;
+  const compare = (one: Row<number>, other: Row<number>): number =>
+    (reverse ? -1 : 1) *
+    (Number(rank(one.value)) - Number(rank(other.value)) || Number(one.key > other.key) - Number(one.key < other.key));
+  try {
+    for (const value of state.values()) rank(value);
+  } catch {
+    return 'refused';
+  }
+  return listOf(state, {})
+    .filter((row) => matches(rank(row.value)) && (cursor === undefined || compare(row, cursor) > 0))
+    .sort(compare)
+    .slice(0, limit);
 }
 
 export function listOf(

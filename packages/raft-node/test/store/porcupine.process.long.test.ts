@@ -2,8 +2,8 @@ import { createSeededRandom } from '@streambus/runtime/testing';
 import { Namespaces, noNamespaces } from '@streambus-testing/namespaces';
 import { hasProgram, makeTemporaryDirectory } from '@streambus-testing/processes';
 import { expect, it, vi } from 'vitest';
-import { plantedBugs } from './planted-bugs.ts';
-import { faults } from './processes/faults.ts';
+import { plantedBugs, plantedIndexBugs } from './planted-bugs.ts';
+import { outages, replacements, wipes } from './processes/faults.ts';
 import { checkWithPorcupine } from './processes/porcupine.ts';
 import { StoreProcesses } from './processes/store-processes.ts';
 
@@ -15,13 +15,25 @@ const skipped = (reason: string | undefined): string => (reason === undefined ? 
 
 vi.setConfig({ testTimeout: 900_000 * rounds });
 
-it.skipIf(noGo ?? noNamespaces)(
-  `Porcupine accepts the transactions of processes through kills, partitions and membership changes (TEST_SEED=${seed})${skipped(noGo ?? noNamespaces)}`,
-  async () => {
+const definitions = { 1: { modulus: 3, dueDivisor: 2 }, 2: { modulus: 2, dueDivisor: 3 } };
+const kinds = ['wrote', 'read', 'threw', 'rejected', 'unknown, applied', 'unknown, not applied'];
+const variants = [
+  { name: 'membership changes', faults: { ...outages, ...replacements }, options: {}, kinds },
+  {
+    name: 'wipes, with indexes and expiry',
+    faults: { ...outages, ...wipes },
+    options: { definitions, enrolls: true },
+    kinds: [...kinds, 'swept'],
+  },
+];
+
+it.skipIf(noGo ?? noNamespaces).each(variants)(
+  `Porcupine accepts the transactions of processes through kills, partitions and $name (TEST_SEED=${seed})${skipped(noGo ?? noNamespaces)}`,
+  async ({ faults, options, kinds }) => {
     const random = createSeededRandom(seed);
     await using directory = await makeTemporaryDirectory();
     using network = new Namespaces(4);
-    await using cluster = new StoreProcesses({ directory: directory.path, random, network });
+    await using cluster = new StoreProcesses({ directory: directory.path, random, network, ...options });
     await cluster.start(cluster.members, 'bootstrap');
     const remaining = Array.from({ length: rounds }, () => Object.entries(faults)).flat();
     const injected: string[] = [];
@@ -39,7 +51,7 @@ it.skipIf(noGo ?? noNamespaces)(
     const verdict = await checkWithPorcupine(operations);
     console.log(`${verdict}: ${operations.length} operations, ${injected.length} faults, ${JSON.stringify(counts)}`);
     expect(verdict, injected.join(', ')).toBe('Ok');
-    for (const kind of ['wrote', 'read', 'threw', 'rejected', 'unknown, applied', 'unknown, not applied']) {
+    for (const kind of kinds) {
       expect(counts[kind], kind).toBeGreaterThan(0);
     }
   },
@@ -52,6 +64,25 @@ it.skipIf(noGo).each(Object.keys(plantedBugs))(
     await using cluster = new StoreProcesses({ directory: directory.path, random: createSeededRandom(seed), bugName });
     await cluster.start(cluster.members, 'bootstrap');
     await cluster.underLoad(1000);
+    const { operations } = await cluster.finish();
+    expect(await checkWithPorcupine(operations)).toBe('Illegal');
+  },
+);
+
+it.skipIf(noGo).each(Object.keys(plantedIndexBugs))(
+  `Porcupine finds a conflict check that %s${skipped(noGo)}`,
+  async (bugName) => {
+    await using directory = await makeTemporaryDirectory();
+    await using cluster = new StoreProcesses({
+      directory: directory.path,
+      random: createSeededRandom(seed),
+      bugName,
+      // Rows must expire under any leader.
+      definitions: { ...definitions, 3: definitions[1] },
+    });
+    await cluster.start(cluster.members, 'bootstrap');
+    do await cluster.underLoad(1000);
+    while (cluster.sweeps < 100);
     const { operations } = await cluster.finish();
     expect(await checkWithPorcupine(operations)).toBe('Illegal');
   },

@@ -14,11 +14,18 @@ for (let from = first; from < first + seeds; from += seedsPerTest) {
     for (let seed = from; seed < end; seed++) await runStoreScenario(seed, tally);
     for (const event of ['wrote', 'observed', 'conflict']) expect(tally[event]).toBeGreaterThan(0);
   });
+
+  it(`seeds ${from} to ${end - 1}: so they are with indexes and expiry whose definitions differ`, async () => {
+    const tally: Tally = {};
+    for (let seed = from; seed < end; seed++) await runStoreScenario(seed, tally, { isIndexed: true });
+    const rare = end - from === seedsPerTest ? ['refused lookup', 'sweep'] : [];
+    for (const event of ['wrote', 'conflict', 'lookup', ...rare]) expect(tally[event], event).toBeGreaterThan(0);
+  });
 }
 
 it.each(Object.entries(plantedBugs))('finds a conflict check that %s', async (_, bug) => {
   const search = async (): Promise<void> => {
-    for (let seed = first; seed < first + 20; seed++) await runStoreScenario(seed, {}, bug);
+    for (let seed = first; seed < first + 20; seed++) await runStoreScenario(seed, {}, { bug });
   };
   await expect(search()).rejects.toThrow('not serializable');
 });

@@ -50,8 +50,24 @@ async function replace({ cluster, network }: Target, id: number): Promise<void> 
   cluster.members = [...others, spare];
 }
 
+/** Restarts a node on an empty directory. The load lasts until it votes again. */
+async function wipe({ cluster }: Target, id: number): Promise<void> {
+  await cluster.underLoad(calls, () => cluster.discard(id));
+  await cluster.start([id], 'enroll');
+  let hasEnded = false;
+  const promoted = eventually(() => cluster.node(id).call('isVoter'), Boolean).finally(() => {
+    hasEnded = true;
+  });
+  const load = async (): Promise<void> => {
+    while (!hasEnded) await cluster.underLoad(calls / 20);
+  };
+  await Promise.all([promoted, load()]);
+}
+
 /** Each injects a fault under load, and repairs it. */
-export const faults: Readonly<Record<string, (target: Target) => Promise<void>>> = {
+type Faults = Readonly<Record<string, (target: Target) => Promise<void>>>;
+
+export const outages: Faults = {
   'kill the leader': (target) => kill(target, target.leader),
   'kill a follower': (target) => kill(target, target.follower),
   'kill all nodes': ({ cluster }) =>
@@ -69,6 +85,15 @@ export const faults: Readonly<Record<string, (target: Target) => Promise<void>>>
     cut(target, [...linksFrom(target, target.follower), ...linksTo(target, target.follower)]),
   'drop packets to the leader': (target) => cut(target, linksTo(target, target.leader)),
   'drop packets from the leader to a follower': (target) => cut(target, [[target.leader, target.follower]]),
+};
+
+export const replacements: Faults = {
   'replace the leader': (target) => replace(target, target.leader),
   'replace a follower': (target) => replace(target, target.follower),
+};
+
+/** For a cluster whose nodes enroll. */
+export const wipes: Faults = {
+  'wipe the leader': (target) => wipe(target, target.leader),
+  'wipe a follower': (target) => wipe(target, target.follower),
 };

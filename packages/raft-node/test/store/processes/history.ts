@@ -1,10 +1,10 @@
 import { deepStrictEqual } from 'node:assert/strict';
-import { hasWrites, type Output, type Program } from './program.ts';
-import type { Request, Response } from './store-program.ts';
+import { type Expiry, hasWrites, type Output, type Program } from './program.ts';
+import type { Request, Response, SweptEvent } from './store-program.ts';
 
 /** A transaction that took effect at some time between its beginning and its end. */
 export interface Operation {
-  readonly program: Program;
+  readonly program: Program | readonly Expiry[];
   readonly output: Output;
   readonly beganMs: number;
   readonly endedMs: number;
@@ -23,6 +23,12 @@ export class History {
   readonly #reads: Operation[] = [];
   /** When a node first reported a request's writes. */
   readonly #appliedMs = new Map<string, number>();
+  /** The first report of each sweep, by log index. */
+  readonly #sweeps = new Map<number, SweptEvent & { readonly endedMs: number }>();
+
+  get sweeps(): number {
+    return this.#sweeps.size;
+  }
 
   async record(request: Request, send: () => Promise<Response>): Promise<Response> {
     const beganMs = performance.now();
@@ -34,6 +40,10 @@ export class History {
   /** Adds a read that has just ended. */
   addRead(program: Program, output: Output, beganMs: number): void {
     this.#reads.push({ program, output, beganMs, endedMs: performance.now() });
+  }
+
+  onSwept(sweep: SweptEvent): void {
+    if (!this.#sweeps.has(sweep.index)) this.#sweeps.set(sweep.index, { ...sweep, endedMs: performance.now() });
   }
 
   onApplied(ids: readonly string[]): void {
@@ -66,6 +76,13 @@ export class History {
       } else if (receipt !== undefined) {
         operations.push({ program, output: receipt, beganMs, endedMs: this.#appliedMs.get(id) ?? performance.now() });
       }
+    }
+    for (const { program, follows, endedMs } of this.#sweeps.values()) {
+      // It has committed after the final state was read.
+      if (follows !== undefined && !receipts.has(follows)) continue;
+      const beganMs = this.#calls.find(({ request }) => request.id === follows)?.beganMs ?? 0;
+      operations.push({ program, output: { reads: [], hasThrown: false }, beganMs, endedMs });
+      counts['swept'] = (counts['swept'] ?? 0) + 1;
     }
     return { operations, counts };
   }

@@ -11,7 +11,18 @@ type TableName = keyof typeof tables;
 
 type Read =
   | { readonly type: 'get'; readonly table: TableName; readonly key: string }
-  | { readonly type: 'list'; readonly table: TableName; readonly options: ListOptions };
+  | { readonly type: 'list'; readonly table: TableName; readonly options: ListOptions }
+  | { readonly type: 'lookup'; readonly table: TableName; readonly modulus: number; readonly options: Lookup };
+
+type Lookup = Pick<ListOptions, 'limit' | 'reverse'> & { readonly equals?: number };
+
+/** A step of a leader's sweep. It deletes a row, whose value must be a multiple of the divisor. */
+export interface Expiry {
+  readonly type: 'expire';
+  readonly table: string;
+  readonly key: string;
+  readonly dueDivisor: number | undefined;
+}
 
 /** `set` adds the sum of all values read so far to its own, and `throwIfOdd` tests that sum. */
 type Step =
@@ -23,7 +34,7 @@ type Step =
 export type Program = readonly Step[];
 
 export interface Output {
-  /** The rows that each `get` and `list` has found. */
+  /** The rows that each read has found. */
   readonly reads: readonly (readonly Row<number>[])[];
   readonly hasThrown: boolean;
 }
@@ -56,7 +67,7 @@ export function execute(program: Program, view: StoreView): Output {
   const reads: Row<number>[][] = [];
   for (const step of program) {
     const sum = reads.flat().reduce((total, { value }) => total + value, 0);
-    if (step.type === 'get' || step.type === 'list') reads.push(read(step, view));
+    if (step.type === 'get' || step.type === 'list' || step.type === 'lookup') reads.push(read(step, view));
     else if (step.type === 'set')
       (view as Transaction).set(tables[step.table], step.key, (step.value + sum) % valueLimit);
     else if (step.type === 'delete') (view as Transaction).delete(tables[step.table], step.key);
@@ -67,12 +78,17 @@ export function execute(program: Program, view: StoreView): Output {
 
 function read(step: Read, view: StoreView): Row<number>[] {
   if (step.type === 'list') return view.list(tables[step.table], step.options);
+  if (step.type === 'lookup') return view.list(tables[step.table], { ...step.options, index: 'remainder' });
   const value = view.get(tables[step.table], step.key);
   return value === undefined ? [] : [{ key: step.key, value }];
 }
 
-/** Reads, then writes, then reads that may see those writes, and perhaps an exception that discards them. */
-export function randomProgram(random: SeededRandom): Program {
+/**
+ * Reads, then writes, then reads that may see those writes, and perhaps an exception that discards them.
+ *
+ * @param modulus - of the node's index, if it has one
+ */
+export function randomProgram(random: SeededRandom, modulus: number | undefined): Program {
   const pick = <Item>(items: readonly Item[]): Item => items[random.below(items.length)] as Item;
   const sometimes = <Value>(value: Value): Value | undefined => (random.below(3) === 0 ? value : undefined);
   const some = (counts: readonly number[], create: () => Step): Step[] => Array.from({ length: pick(counts) }, create);
@@ -85,10 +101,16 @@ export function randomProgram(random: SeededRandom): Program {
     limit: sometimes(pick([1, 2])),
     reverse: sometimes(true),
   });
-  const randomRead = (): Step =>
+  const readByKey = (): Step =>
     random.below(2) === 0
       ? { type: 'get', table: table(), key: pick(keys) }
       : { type: 'list', table: table(), options: options() };
+  const randomRead = (): Step => {
+    if (modulus === undefined || random.below(2) === 0) return readByKey();
+    const { limit, reverse } = options();
+    const selection = random.below(4) === 0 ? {} : { equals: random.below(modulus) };
+    return { type: 'lookup', table: table(), modulus, options: { ...selection, limit, reverse } };
+  };
   const randomWrite = (): Step =>
     random.below(4) === 0
       ? { type: 'delete', table: table(), key: pick(keys) }

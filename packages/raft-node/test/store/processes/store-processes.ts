@@ -1,19 +1,21 @@
 import { deepStrictEqual } from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { StartStoreOptions } from '@streambus/raft-node';
 import type { SeededRandom } from '@streambus/runtime/testing';
 import type { Namespaces } from '@streambus-testing/namespaces';
 import { eventually, ObservedProcess, type Timed, uniqueLoopbackHost } from '@streambus-testing/processes';
+import type { Definitions } from './definitions.ts';
 import { History } from './history.ts';
 import { hasWrites, randomProgram, readEverything } from './program.ts';
-import type { AppliedEvent, Commands, Request, Response } from './store-program.ts';
+import type { AppliedEvent, Commands, Request, Response, SweptEvent } from './store-program.ts';
 
 const clientsPerNode = 3;
 /** The short ones expire while a write is on its way, so that its outcome is unknown. */
 const timeoutsMs = [1, 3, ...Array.from({ length: 14 }, () => 700)];
 
-class StoreProcess extends ObservedProcess<Commands, AppliedEvent> {
+class StoreProcess extends ObservedProcess<Commands, AppliedEvent | SweptEvent> {
   isKilled = false;
   readonly #history: History;
 
@@ -27,8 +29,9 @@ class StoreProcess extends ObservedProcess<Commands, AppliedEvent> {
     return super.kill();
   }
 
-  protected override record({ ids }: Timed<AppliedEvent>): void {
-    this.#history.onApplied(ids);
+  protected override record(event: Timed<AppliedEvent | SweptEvent>): void {
+    if (event.type === 'swept') this.#history.onSwept(event);
+    else this.#history.onApplied(event.ids);
   }
 }
 
@@ -37,8 +40,12 @@ interface StoreProcessesOptions {
   readonly random: SeededRandom;
   /** Default: the loopback interface. */
   readonly network?: Namespaces;
-  /** A key of `plantedBugs`. */
+  /** A key of `plantedBugs` or `plantedIndexBugs`. */
   readonly bugName?: string;
+  /** Default: no indexes and no expiry. */
+  readonly definitions?: Definitions;
+  /** Every start has `whenEmpty: 'enroll'`, as in a StatefulSet. */
+  readonly enrolls?: boolean;
 }
 
 /** Stores in processes of their own, each with clients whose calls are recorded. */
@@ -62,6 +69,10 @@ export class StoreProcesses implements AsyncDisposable {
     this.#options = options;
   }
 
+  get sweeps(): number {
+    return this.#history.sweeps;
+  }
+
   addressOf(id: number): string {
     const host = this.#options.network?.peers[id - 1]?.address.host ?? uniqueLoopbackHost();
     if (!this.#addresses.has(id)) this.#addresses.set(id, `${host}:7100`);
@@ -75,17 +86,31 @@ export class StoreProcesses implements AsyncDisposable {
   }
 
   async start(ids: readonly number[], whenEmpty: NonNullable<StartStoreOptions['whenEmpty']>): Promise<void> {
-    const { network, bugName } = this.#options;
+    const { network, bugName, definitions, enrolls } = this.#options;
     const peers = Object.fromEntries([...this.members, ...ids].map((id) => [id, this.addressOf(id)]));
     // Frequent snapshots make restarted nodes restore and receive them.
-    const shared = { clusterId: 'history', peers, whenEmpty, snapshotAfterEntries: 150 };
+    const shared = {
+      clusterId: 'history',
+      peers,
+      whenEmpty: enrolls ? ('enroll' as const) : whenEmpty,
+      snapshotAfterEntries: 150,
+    };
     const startOne = async (nodeId: number): Promise<void> => {
       const node = new StoreProcess(nodeId, this.#history, network?.nameOf(nodeId));
       this.#processes.set(nodeId, node);
       const directory = this.#directoryOf(nodeId);
-      await node.call('start', { ...shared, nodeId, directory, plaintext: 'anywhere-without-encryption' }, bugName);
+      await node.call(
+        'start',
+        { ...shared, nodeId, directory, plaintext: 'anywhere-without-encryption' },
+        bugName,
+        definitions,
+      );
       for (let client = 0; client < clientsPerNode; client++) {
-        this.#clients.push(this.#runClient(node).catch((error: unknown) => void this.#failures.push(error)));
+        this.#clients.push(
+          this.#runClient(node, definitions?.[nodeId]?.modulus).catch(
+            (error: unknown) => void this.#failures.push(error),
+          ),
+        );
       }
     };
     await Promise.all(ids.map(startOne));
@@ -120,10 +145,12 @@ export class StoreProcesses implements AsyncDisposable {
   async finish(): Promise<ReturnType<History['resolve']>> {
     await this.#endClients();
     if (this.#failures.length > 0) throw this.#failures[0];
-    // The state can still change between two reads, while writes of aborted calls are on their way.
+    // The state can still change between two reads, while writes of aborted calls are on their way or rows expire.
     const states = await eventually(
       () => Promise.all(this.members.map((id) => this.#readAll(id))),
-      (read) => new Set(read.map(({ receipts }) => receipts.length)).size === 1,
+      (read) =>
+        new Set(read.map(({ receipts }) => receipts.length)).size === 1 &&
+        (this.sweeps === 0 || read.every(({ output }) => isDeepStrictEqual(output, read[0]?.output))),
     );
     for (const state of states) deepStrictEqual(state, states[0], 'the replicas differ');
     return this.#history.resolve(new Map(states[0]?.receipts.map(({ key, value }) => [key, value])));
@@ -141,22 +168,22 @@ export class StoreProcesses implements AsyncDisposable {
     return state;
   }
 
-  async #runClient(node: StoreProcess): Promise<void> {
+  async #runClient(node: StoreProcess, modulus: number | undefined): Promise<void> {
     while (!node.isKilled && !this.#isEnding) {
       if (this.#completed >= this.#target) {
         await this.#resumed.promise;
         continue;
       }
-      const request = this.#randomRequest();
+      const request = this.#randomRequest(modulus);
       const send = (): Promise<Response> =>
         node.call('run', request).catch((error: unknown) => (node.isKilled ? 'unknown' : Promise.reject(error)));
       if (typeof (await this.#history.record(request, send)) === 'object') this.#completed++;
     }
   }
 
-  #randomRequest(): Request {
+  #randomRequest(modulus: number | undefined): Request {
     const { random } = this.#options;
-    const program = randomProgram(random);
+    const program = randomProgram(random, modulus);
     const method = hasWrites(program) || random.below(2) === 0 ? 'transact' : 'read';
     return { id: `${++this.#requests}`, program, method, timeoutMs: timeoutsMs[random.below(timeoutsMs.length)] ?? 0 };
   }

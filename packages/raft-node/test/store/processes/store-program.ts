@@ -10,9 +10,10 @@ import {
 } from '@streambus/raft-node';
 import { sendEvent, serveCalls } from '@streambus-testing/processes';
 import { decodeEntry, encodeEntry } from '../../../src/store/entry.ts';
-import { StoreMachine } from '../../../src/store/store-machine.ts';
-import { type PlantedBug, plantedBugs } from '../planted-bugs.ts';
-import { execute, hasWrites, OddSum, type Output, type Program, readEverything } from './program.ts';
+import { isCommitted, StoreMachine } from '../../../src/store/store-machine.ts';
+import { isSweep, type PlantedBug, plantedBugs, plantedIndexBugs } from '../planted-bugs.ts';
+import { type Definitions, tablesOf } from './definitions.ts';
+import { type Expiry, execute, hasWrites, OddSum, type Output, type Program, readEverything } from './program.ts';
 
 export interface Request {
   readonly id: string;
@@ -30,14 +31,41 @@ export interface AppliedEvent {
   readonly ids: readonly string[];
 }
 
+/** This node has applied a sweep. */
+export interface SweptEvent {
+  readonly type: 'swept';
+  readonly index: number;
+  readonly program: readonly Expiry[];
+  /** A request that committed earlier. A sweep has no caller, so its operation begins with that request. */
+  readonly follows: string | undefined;
+}
+
 /** The output of each request that wrote, by its id. Transactions never read it, so it adds no conflicts. */
 const receipts = defineTable<Output>({ name: 'receipts' });
 let store: Store;
 
 function plant(bug: PlantedBug): void {
+  if (bug.skipsReview) StoreMachine.prototype.reviewProposals = (proposals) => proposals;
   const { apply } = StoreMachine.prototype;
   StoreMachine.prototype.apply = function (applied) {
     return apply.call(this, { ...applied, data: encodeEntry(bug(decodeEntry(applied.data))) });
+  };
+}
+
+function reportSweeps(definitions: Definitions): void {
+  const { apply } = StoreMachine.prototype;
+  let follows: string | undefined;
+  StoreMachine.prototype.apply = function (applied) {
+    const result = apply.call(this, applied);
+    if (!isCommitted(result)) return result;
+    const entry = decodeEntry(applied.data);
+    follows = entry.writes.find(({ table }) => table === receipts.name)?.key ?? follows;
+    if (isSweep(entry)) {
+      const dueDivisor = definitions[entry.origin]?.dueDivisor;
+      const program = entry.writes.map(({ table, key }): Expiry => ({ type: 'expire', table, key, dueDivisor }));
+      sendEvent<SweptEvent>({ type: 'swept', index: applied.index, program, follows });
+    }
+    return result;
   };
 }
 
@@ -48,9 +76,15 @@ async function reportReceipts(): Promise<void> {
 }
 
 const commands = {
-  async start(options: StartStoreOptions, bugName: string | undefined): Promise<void> {
-    if (bugName !== undefined) plant(plantedBugs[bugName] as PlantedBug);
-    store = await startStore(options);
+  async start(
+    options: StartStoreOptions,
+    bugName: string | undefined,
+    definitions: Definitions | undefined,
+  ): Promise<void> {
+    if (bugName !== undefined) plant((plantedBugs[bugName] ?? plantedIndexBugs[bugName]) as PlantedBug);
+    if (definitions !== undefined) reportSweeps(definitions);
+    const definition = definitions?.[options.nodeId];
+    store = await startStore({ ...options, ...(definition && { tables: tablesOf(definition), expiryGraceMs: 50 }) });
     // If the node fails, the rejection ends this process, and that fails the test. A removal only ends the watch.
     void reportReceipts().catch((error: unknown) => {
       if (!store.node.status().isRemoved) throw error;
@@ -78,6 +112,11 @@ const commands = {
   async leader(): Promise<number> {
     await store.node.readBarrier();
     return store.node.status().leader;
+  },
+  async isVoter(): Promise<boolean> {
+    await store.node.readBarrier();
+    const { members, nodeId } = store.node.status();
+    return members.voters.includes(nodeId);
   },
   /** @returns false if the change should be tried again */
   changeMembership: (change: MembershipChange): Promise<boolean> =>

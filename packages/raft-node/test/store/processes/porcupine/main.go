@@ -24,13 +24,15 @@ const valueLimit = 1_000_000
 type listOptions struct {
 	Prefix, From  string
 	After, Before *string
-	Limit         *int
+	Limit, Equals *int
 	Reverse       bool
 }
 
 type step struct {
 	Type, Table, Key string
 	Value            int
+	Modulus          int
+	DueDivisor       int
 	Options          listOptions
 }
 
@@ -71,6 +73,19 @@ func (state database) list(table string, options listOptions) []row {
 		}
 	}
 	slices.SortFunc(rows, func(one, other row) int { return strings.Compare(one.Key, other.Key) })
+	return page(rows, options)
+}
+
+// lookup lists rows by the remainders of their values, and then by key.
+func (state database) lookup(table string, modulus int, options listOptions) []row {
+	rows := slices.DeleteFunc(state.list(table, listOptions{}), func(each row) bool {
+		return options.Equals != nil && each.Value%modulus != *options.Equals
+	})
+	slices.SortStableFunc(rows, func(one, other row) int { return one.Value%modulus - other.Value%modulus })
+	return page(rows, options)
+}
+
+func page(rows []row, options listOptions) []row {
 	if options.Reverse {
 		slices.Reverse(rows)
 	}
@@ -97,6 +112,15 @@ func run(before database, program []step) (output, database) {
 			read(state.get(next.Table, next.Key))
 		case "list":
 			read(state.list(next.Table, next.Options))
+		case "lookup":
+			read(state.lookup(next.Table, next.Modulus, next.Options))
+		case "expire":
+			value, isPresent := state[cell{next.Table, next.Key}]
+			if !isPresent || next.DueDivisor == 0 || value%next.DueDivisor != 0 {
+				// No recorded sweep has thrown, so it cannot have run in this state.
+				return output{reads, true}, before
+			}
+			delete(state, cell{next.Table, next.Key})
 		case "set":
 			state[cell{next.Table, next.Key}] = (next.Value + sum) % valueLimit
 		case "delete":
