@@ -22,6 +22,7 @@ var (
 	isHot   = flag.Bool("hot", false, "all callers use one key")
 	warmUp  = flag.Duration("warm-up", 0, "the time before the window")
 	window  = flag.Duration("window", time.Second, "the time in which transactions are counted")
+	watched = flag.Int("watched", 0, "instead, print the watch latencies of this many writes per endpoint")
 )
 
 type figures struct {
@@ -76,6 +77,16 @@ func main() {
 		// The first request opens the connection.
 		must(client.Get(context.Background(), *prefix))
 		clients = append(clients, client)
+	}
+
+	if *watched > 0 {
+		var latenciesMs []float64
+		for node, writer := range clients {
+			watcher := clients[(node+1)%len(clients)]
+			latenciesMs = append(latenciesMs, watchLatencies(writer, watcher, fmt.Sprint(*prefix, node, "/"), *watched)...)
+		}
+		must(os.Stdout.Write(must(json.Marshal(latenciesMs))))
+		return
 	}
 
 	nodes := make([]figures, len(clients))

@@ -12,6 +12,7 @@ export async function startEtcd(): Promise<Contender> {
   await outputOf('go', ['-C', source, 'build', '-o', driver, '.']);
   const cluster = stack.use(await startEtcdCluster());
   await cluster.findLeader();
+  console.log((await outputOf('etcd', ['--version'])).split('\n')[0]);
   const started = stack.move();
   return {
     name: 'etcd',
@@ -26,6 +27,8 @@ export async function startEtcd(): Promise<Contender> {
       const parameters = Object.entries(flags).map(([name, value]) => `-${name}=${value}`);
       return JSON.parse(await outputOf(driver, [...parameters, ...cluster.endpoints])) as Result;
     },
+    watch: async (prefix, writes) =>
+      JSON.parse(await outputOf(driver, [`-prefix=${prefix}`, `-watched=${writes}`, ...cluster.endpoints])) as number[],
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
 }

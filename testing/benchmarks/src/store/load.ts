@@ -27,6 +27,12 @@ export interface Result {
 export interface Contender extends AsyncDisposable {
   readonly name: string;
   run(load: Load): Promise<Result>;
+  /**
+   * Each node in turn makes this many writes, one at a time, while the next node watches their prefix.
+   *
+   * @returns the milliseconds from the call of each write until the watcher has it
+   */
+  watch(prefix: string, writes: number): Promise<readonly number[]>;
 }
 
 export interface Figures {

@@ -1,9 +1,17 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { defineTable, type Store, startStore } from '@streambus/raft-node';
 import { serveCalls } from '@streambus-testing/harness';
 import type { Load, NodeResult } from './load.ts';
 
 const counters = defineTable<number>({ name: 'counters' });
+const times = defineTable<number>({ name: 'times' });
+const writeIntervalMs = 2;
 let store: Store;
+let watchLatenciesMs: Promise<number[]>;
+let idleWatchers: AsyncIterator<unknown>[] = [];
+
+/** The monotonic clock is the same in all processes. */
+const machineMs = (): number => Number(process.hrtime.bigint()) / 1e6;
 
 const commands = {
   async start(nodeId: number, directory: string, peers: Readonly<Record<number, string>>): Promise<void> {
@@ -28,6 +36,35 @@ const commands = {
     const keys = Array.from({ length: callersPerNode }, (_, caller) => (isHot ? 'hot' : `${nodeId}-${caller}`));
     await Promise.all(keys.map((key) => increment(prefix + key)));
     return { latenciesMs, acknowledged };
+  },
+  async startWatch(prefix: string, writes: number): Promise<void> {
+    const steps = store.watch(times, { prefix });
+    await steps.next();
+    const collect = async (): Promise<number[]> => {
+      const latenciesMs: number[] = [];
+      for await (const rows of steps) {
+        for (const { value } of rows) latenciesMs.push(machineMs() - Number(value));
+        if (latenciesMs.length === writes) return latenciesMs;
+      }
+      throw new Error(`the watch has ended after ${latenciesMs.length} of ${writes} writes`);
+    };
+    watchLatenciesMs = collect();
+  },
+  finishWatch: (): Promise<number[]> => watchLatenciesMs,
+  async writeTimes(prefix: string, writes: number): Promise<void> {
+    for (let write = 0; write < writes; write++) {
+      const beganMs = machineMs();
+      await store.transact((tx) => tx.set(times, prefix + write, beganMs));
+      await sleep(writeIntervalMs);
+    }
+  },
+  async setIdleWatchers(count: number): Promise<void> {
+    await Promise.all(idleWatchers.map((watcher) => watcher.return?.()));
+    idleWatchers = Array.from({ length: count }, (_, at) => store.watch(counters, { prefix: `idle/${at}/` }));
+    for (const watcher of idleWatchers) {
+      await watcher.next();
+      void watcher.next();
+    }
   },
   sum: (prefix: string): Promise<number> =>
     store.read((view) => view.list(counters, { prefix }).reduce((total, { value }) => total + value, 0)),
