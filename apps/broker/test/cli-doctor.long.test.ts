@@ -68,7 +68,9 @@ it('checks a broker that runs, and compares its clock', async () => {
   const options = ['--data-dir', directory.path, '--kafka-listen', `127.0.0.1:${port}`];
   await using broker = startCli(['start', '--admin-listen', 'none', '--log-level', 'warn', ...options]);
   await broker.line(/^streambus ready/);
-  const before = readdirSync(directory.path);
+  // The broker fills its reserve in the background.
+  const listFiles = () => readdirSync(directory.path).filter((name) => !name.startsWith('reserve'));
+  const before = listFiles();
   const report = await examine(options);
   expect(report.code).toBe(0);
   expect(of(report, 'ports')).toEqual([expect.stringMatching(/^ok: .* which runs with this data directory$/)]);
@@ -77,7 +79,7 @@ it('checks a broker that runs, and compares its clock', async () => {
   const other = ['--data-dir', join(directory.path, '../none'), '--bootstrap', `127.0.0.1:${port}`];
   const clock = /^ok: \d+ ms (ahead of|behind) the controller, broker 1$/;
   expect(of(await examine(other), 'clock')).toEqual([expect.stringMatching(clock)]);
-  expect(readdirSync(directory.path)).toEqual(before);
+  expect(listFiles()).toEqual(before);
   // The limits are those of the broker, and not of this process.
   const text = await examineWithFewFiles(['--admin-listen', 'none', ...options]);
   expect(text.includes('up to 3000')).toBe(process.platform !== 'linux');
