@@ -222,3 +222,19 @@ it('moves the controller off a broker that an operator has demoted, and never en
   });
   expect(await run(20_000)).toEqual(['1 demoted operator', '3 controller']);
 });
+
+it.each<[string, Conditions, boolean]>([
+  ['all links are slow', { linkMs: () => 80 }, false],
+  ['one broker pauses briefly', slowLinks([2], (nowMs) => (nowMs < 400 ? 90 : 0)), false],
+  ['one broker loses packets', slowLinks([2], (nowMs) => (nowMs < 400 ? 210 : 0)), true],
+])('probes more often only for a possible suspect: %s', async (_name, { linkMs }, isMoreOften) => {
+  const { run } = await startCluster();
+  let probes = 0;
+  await run(4000, {
+    linkMs(ends, nowMs) {
+      if (ends.join() === '1,2') probes++;
+      return linkMs?.(ends, nowMs) ?? 0;
+    },
+  });
+  expect(probes > 10).toBe(isMoreOften);
+});

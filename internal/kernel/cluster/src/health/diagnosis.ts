@@ -83,6 +83,21 @@ export function findSuspect(cluster: ClusterHealth): Suspect | undefined {
   return found.sort((one, other) => other.rank - one.rank || other.suspect.brokerId - one.suspect.brokerId)[0]?.suspect;
 }
 
+/** Whether a machine may soon be the suspect. Short pauses, and delays that all machines have, are normal under load. */
+export function hasOutlier(cluster: ClusterHealth): boolean {
+  const allLinks = linksOf(cluster);
+  return cluster.brokers.some((broker) => {
+    const comparison = compare(cluster, allLinks, broker);
+    if (comparison === undefined) return false;
+    const { report, links, otherLinks, restMs } = comparison;
+    const pauseMs = otherLinks.reduce((most, { worstMs, usualMs }) => Math.max(most, worstMs - usualMs), floorMs);
+    return (
+      links.some((link) => isSlow(link.worstMs, link, pauseMs)) ||
+      [report.disk, ...links].some((part) => isSlow(part.frequentMs, part, restMs))
+    );
+  });
+}
+
 /** Whether measurements show that a broker is not slow. This is stricter than not being the suspect. */
 export function isWell(cluster: ClusterHealth, brokerId: number): boolean {
   const broker = cluster.brokers.find((each) => each.brokerId === brokerId);

@@ -9,7 +9,7 @@ export const warmUpMs = 5000;
 /** A disk that was already sick when its broker started must not make that the norm. */
 const maxUsualDiskMs = 100;
 
-const sampleIntervalMs = 50;
+const sampleIntervalMs = 100;
 
 /** A request counts like this many bytes, so that many small requests are load too. */
 const bytesPerRequest = 4096;

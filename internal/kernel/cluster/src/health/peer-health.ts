@@ -4,10 +4,10 @@ import type { RaftNode } from '@streambus/raft-node';
 import { type Clock, fallbackTo, type Timer } from '@streambus/runtime';
 import type { BrokerConfig } from '@streambus/settings';
 import { type Delays, DelayWindow, floorMs, slotMs } from './delay-window.ts';
-import { type ClusterHealth, findSuspect, type HealthReport, type Suspect } from './diagnosis.ts';
+import { type ClusterHealth, findSuspect, type HealthReport, hasOutlier, type Suspect } from './diagnosis.ts';
 import { type OwnHealth, warmUpMs } from './own-health.ts';
 
-/** The interval of probes to a broker that has had a delay: a lossy link delays only some of them. */
+/** The interval of probes while one machine stands out: a lossy link delays only some of them. */
 const alertIntervalMs = 100;
 
 /** A report is current for this long. */
@@ -127,14 +127,13 @@ export class PeerHealth {
     const nowMs = clock.monotonicMs();
     own.tick(lateMs);
     this.#followBrokers(nowMs);
-    let isAlert = isDelayed(own.read().disk);
+    const cluster = this.read();
+    const isWatching = [...cluster.reports.values()].some(hasDelay) && hasOutlier(cluster);
+    let isAlert = isWatching;
     for (const [id, peer] of this.#peers) {
       const ageMs = nowMs - peer.probedMs;
       if (peer.isProbing && ageMs <= pendingCountsMs) peer.roundTrips.notePending(ageMs, nowMs);
-      const isWatched =
-        peer.silentSinceMs !== undefined ||
-        isDelayed(peer.roundTrips.read(nowMs)) ||
-        (peer.latest !== undefined && hasDelay(peer.latest.report));
+      const isWatched = isWatching || peer.silentSinceMs !== undefined;
       isAlert ||= isWatched;
       if (!peer.isProbing && (isWatched || ageMs > slotMs - alertIntervalMs / 2)) void this.#probe(id, peer);
     }

@@ -8,7 +8,7 @@ export interface SavedMetadata {
   readonly timeMs: number;
 }
 
-/** What the backup knows of the time in which the cluster may have continued without the survivors. */
+/** A backup's metadata beside that of the survivors, without which the cluster may have continued. */
 export interface BackupComparison {
   /** When its newest metadata was saved. */
   readonly savedMs: number;
