@@ -87,7 +87,10 @@ printMachine();
 async function runIncidents(system: System): Promise<void> {
   await using outer = new AsyncDisposableStack();
   const kept = system === 'nats' ? undefined : await startBench(outer, system, 'all');
-  if (system === 'streambus' && kept && costRounds) await measureCost(kept, costRounds);
+  if (system === 'streambus' && kept && costRounds) {
+    await using stack = new AsyncDisposableStack();
+    await measureCost(await startBench(stack, system, 'cost'), kept, costRounds);
+  }
   for (const cell of cells) {
     await using stack = new AsyncDisposableStack();
     const bench = kept ?? (await startBench(stack, system, `${cell.name}-${cell.victim}`, cell.victim));

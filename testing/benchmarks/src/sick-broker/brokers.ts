@@ -87,11 +87,11 @@ export class Broker {
     this.#process = this.#start();
   }
 
-  /** NaN after the process has ended. */
   get pid(): number {
     return this.#process.pid;
   }
 
+  /** NaN after the process has ended. */
   get cpuTimeMs(): number {
     return cpuTimeMs(this.#process.pid);
   }

@@ -6,36 +6,41 @@ import type { Bench } from './measure.ts';
 
 /** The command that switches the mode also takes the brokers' time. */
 const settleMs = 1000;
-const windowMs = 8000;
+const windowMs = 10_000;
 
 /**
- * Measures what the detection of slow brokers costs a healthy cluster. It switches the mode of running brokers, because
- * two processes of the same code differ by more than that cost. So does the machine's speed from one window to the
- * next: the brokers' CPU time is divided by that of the clients, whose work is the same in both modes.
+ * Measures what the detection of slow brokers costs a healthy cluster. The machine's speed varies by more than that
+ * cost, so two clusters run at the same time. They also differ by more, so they swap their modes in each round.
+ *
+ * @param other - is left in the mode `act`
  */
-export async function measureCost({ cluster, clients, signal }: Bench, rounds: number): Promise<void> {
-  const takeBrokersMs = watchAll(cluster.brokers);
-  const takeClientsMs = watchAll(clients.map(({ program }) => program));
+export async function measureCost(one: Bench, other: Bench, rounds: number): Promise<void> {
   const ratios: number[] = [];
-  for (let round = 0; round < rounds; round++) {
-    const relative = { act: 0, off: 0 };
-    for (const mode of (rounds - round) % 2 === 0 ? (['act', 'off'] as const) : (['off', 'act'] as const)) {
-      await runCommand(cluster, 'cluster', 'settings', `--set=broker.demotion.mode=${mode}`);
-      await sleep(settleMs, undefined, { signal });
-      takeBrokersMs();
-      takeClientsMs();
-      await sleep(windowMs, undefined, { signal });
-      const [brokersMs, clientsMs] = [takeBrokersMs(), takeClientsMs()];
-      relative[mode] = brokersMs / clientsMs;
-      console.log(`CPU ms with ${mode}: brokers ${brokersMs.toFixed()}, clients ${clientsMs.toFixed()}`);
-    }
-    ratios.push(relative.act / relative.off);
-  }
+  for (let round = 0; round < rounds; round++)
+    ratios.push(Math.sqrt((await compare(one, other)) * (await compare(other, one))));
   const [least, median, most] = [0, 0.5, 1].map((share) => quantile(ratios, share).toFixed(3));
   console.log(`act divided by off: ${median} (${least} to ${most})`);
 }
 
-function watchAll(processes: readonly { readonly pid: number }[]): () => number {
-  const watches = processes.map(({ pid }) => watchCpuTime(pid));
-  return () => watches.reduce((sum, take) => sum + take(), 0);
+async function compare(acting: Bench, off: Bench): Promise<number> {
+  const { signal } = acting;
+  await Promise.all([setMode(acting, 'act'), setMode(off, 'off')]);
+  await sleep(settleMs, undefined, { signal });
+  const [takeActingMs, takeOffMs] = [watchBrokers(acting), watchBrokers(off)];
+  await sleep(windowMs, undefined, { signal });
+  const [actingMs, offMs] = [takeActingMs(), takeOffMs()];
+  console.log(`CPU ms of the brokers: ${actingMs.toFixed()} with act, ${offMs.toFixed()} with off`);
+  return actingMs / offMs;
+}
+
+async function setMode({ cluster }: Bench, mode: 'act' | 'off'): Promise<void> {
+  await runCommand(cluster, 'cluster', 'settings', `--set=broker.demotion.mode=${mode}`);
+}
+
+function watchBrokers({ cluster }: Bench): () => number {
+  const watches = cluster.brokers.map(({ pid }) => watchCpuTime(pid));
+  const takeMs = (): number => watches.reduce((sum, take) => sum + take(), 0);
+  // The first call returns the time since the processes' start.
+  takeMs();
+  return takeMs;
 }
