@@ -38,17 +38,15 @@ function append({ to = 2, term: number = 1, index, commit, entries = 0 }: Fields
 
 function setUp() {
   const sent: Message[] = [];
-  let owed = 0;
-  const notices = new CommitNotices({ send: (message) => sent.push(message), onHeld: () => owed++ });
-  return { notices, sent, owed: () => owed };
+  const notices = new CommitNotices({ send: (message) => sent.push(message) });
+  return { notices, sent };
 }
 
 describe('commit notices', () => {
   it('go when the turn is over', () => {
-    const { notices, sent, owed } = setUp();
+    const { notices, sent } = setUp();
     const notice = append({ index: 5, commit: 5 });
-    notices.send(notice);
-    expect([sent, owed()]).toEqual([[], 1]);
+    expect([notices.send(notice), sent]).toEqual(['held', []]);
     notices.release();
     notices.release();
     expect(sent).toEqual([notice]);

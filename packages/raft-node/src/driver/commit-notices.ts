@@ -1,9 +1,7 @@
 import type { Message, NodeId } from '@streambus/raft';
 
-export interface CommitNoticesDependencies {
-  readonly send: (message: Message) => void;
-  /** A message is held back. Call {@link CommitNotices.release} at the end of this turn. */
-  readonly onHeld: () => void;
+interface Sender {
+  send(message: Message): void;
 }
 
 /**
@@ -14,28 +12,28 @@ export interface CommitNoticesDependencies {
  * Invariant: a follower gets appends in order.
  */
 export class CommitNotices {
-  readonly #parts: CommitNoticesDependencies;
+  readonly #network: Sender | undefined;
   /** At most one message for each follower. */
   readonly #held = new Map<NodeId, Message>();
 
-  constructor(parts: CommitNoticesDependencies) {
-    this.#parts = parts;
+  constructor(network: Sender | undefined) {
+    this.#network = network;
   }
 
-  /** Sends an append, or holds it back. */
-  send(append: Message): void {
+  /** Sends an append, or holds it back. Then call {@link release} at the end of this turn. */
+  send(append: Message): 'sent' | 'held' {
     const { to, entries } = append;
     const held = this.#held.get(to);
     if (held !== undefined) {
       this.#held.delete(to);
-      if (!saysAll(append, held)) this.#parts.send(held);
+      if (!saysAll(append, held)) this.#network?.send(held);
     }
     if (entries.length > 0) {
-      this.#parts.send(append);
-      return;
+      this.#network?.send(append);
+      return 'sent';
     }
     this.#held.set(to, append);
-    this.#parts.onHeld();
+    return 'held';
   }
 
   /** Sends the messages that are held back. */
@@ -43,7 +41,7 @@ export class CommitNotices {
     if (this.#held.size === 0) return;
     const messages = [...this.#held.values()];
     this.#held.clear();
-    for (const message of messages) this.#parts.send(message);
+    for (const message of messages) this.#network?.send(message);
   }
 }
 

@@ -1,285 +1,128 @@
 import {
   type ConfState,
-  type HardState,
+  decodeConfChange,
+  type Entry,
+  EntryType,
+  isProposalDropped,
+  isRaftError,
   type LogIndex,
   localAppendThread,
   localApplyThread,
+  logIndex,
   type Message,
   MessageType,
   type NodeId,
-  namesMember,
   type Raft,
   RaftError,
-  type SoftState,
+  type SnapshotMetadata,
+  term as toTerm,
 } from '@streambus/raft';
-import { type Random, randomUuid, StreamBusError, toError } from '@streambus/runtime';
-import type { PeerFailure } from '@streambus/transport';
-import { DiskWatch } from '../election/disk-watch.ts';
-import { EagerElection } from '../election/eager-election.ts';
-import { SlowLeaderWatch } from '../election/slow-leader-watch.ts';
+import { assert, reportIfProgrammingError, StreamBusError, toError } from '@streambus/runtime';
+import type { SessionStamp } from '../api/session.ts';
 import { RaftNodeError } from '../errors/errors.ts';
-import type { ReportProblem } from '../errors/report-problem.ts';
-import { ConditionWaiters } from '../membership/condition-waiters.ts';
-import { FoundingGuard, initialIndex, refusedByGuest } from '../membership/founding-guard.ts';
-import { RemovalWatch } from '../membership/removal-watch.ts';
-import { SettledMembers } from '../membership/settled-members.ts';
-import type { ForwardMessage } from '../messages/forward-message.ts';
-import type { Refusal } from '../messages/introduction.ts';
-import type { PeerNetwork } from '../peers/peer-network.ts';
-import type { ProposalReview } from '../proposals/proposal-review.ts';
-import { ProposalRouter } from '../proposals/proposal-router.ts';
-import { createExchange } from '../snapshots/create-exchange.ts';
-import type { SnapshotExchange } from '../snapshots/snapshot-exchange.ts';
-import { createSnapshotFollowers } from '../snapshots/snapshot-followers.ts';
-import { type SnapshotThresholds, Snapshotter } from '../snapshots/snapshotter.ts';
-import { AppliedState, type AppliedStateDependencies } from './applied-state.ts';
+import { withAddresses } from '../membership/member-addresses.ts';
+import type { Appended, CheckedChange, ForwardRequest, ForwardResponse } from '../messages/forward-message.ts';
+import { refuseChange } from '../proposals/change-rules.ts';
+import { ForwardedBatches } from '../proposals/forwarded-batches.ts';
+import type { ApplyOutcome, PendingProposal } from '../proposals/pending-proposals.ts';
+import type { ProposalResponse } from '../sessions/client-session.ts';
+import { restoreStateMachine } from '../snapshots/restore-state-machine.ts';
 import { ApplyGate } from './apply-gate.ts';
 import { CommitNotices } from './commit-notices.ts';
+import { LeaderWait } from './leader-wait.ts';
+import type { LoopDependencies } from './loop-dependencies.ts';
 import { ReadBarriers } from './read-barriers.ts';
+import { type SupervisedLoop, Supervisor } from './supervisor.ts';
 
-/** A node stops applying ahead of a disk whose write takes this many election timeouts. */
-const hungElectionTimeouts = 5;
+/** How long entries are applied before other work gets a turn. */
+const applyBudgetMs = 5;
 
-/** With this many batches waiting for the disk, messages that would only add a response to them are dropped. */
-const maxPendingBatches = 1024;
+/** Proposals that go to the leader together: consecutive data proposals, or one membership change. */
+type Run = readonly PendingProposal[];
 
-/** The components that the loop drives, and its callbacks. */
-export interface CoreLoopDependencies extends AppliedStateDependencies {
-  readonly clusterId: string;
-  /** The connection to the peers; undefined for a node without a transport. */
-  readonly network: PeerNetwork | undefined;
-  /** The storage was empty when this process started, so votes and acknowledgements of an earlier run would be lost. */
-  readonly isNew: boolean;
-  /**
-   * This node is the only voter because the options name no members. It has peers, which may belong to an existing
-   * cluster.
-   */
-  readonly isAloneByDefault: boolean;
-  /** The option `bootstrapQuorum` is `all`. */
-  readonly needsAll: boolean;
-  /** Undefined for storage in memory. */
-  readonly directory: string | undefined;
-  readonly isStrict: boolean;
-  readonly report: ReportProblem;
-  readonly review?: ProposalReview | undefined;
-  readonly random: Random;
-  readonly thresholds: SnapshotThresholds;
-  readonly maxWaitingReads: number;
-  /** How long proposals wait while there is no known, reachable leader. */
-  readonly maxLeaderWaitMs: number;
-  /** Whether proposals in a log wait longer than that; undefined if the application has not chosen. */
-  readonly waitsForOutcome?: boolean | undefined;
-  /** Time to wait for a leader's response before a request is retried or fails. */
-  readonly responseTimeoutTicks: number;
-  /** An append that takes longer to become durable counts as a disk stall, and a stalled leader steps down. */
-  readonly stallAfterTicks: number;
-  /** Time after a disk stall during which this node starts no election. */
-  readonly trustAfterTicks: number;
-  readonly tickIntervalMs: number;
-  readonly replacesSlowLeader: boolean;
-  readonly applyBeforeStored: boolean;
-  readonly isFull: () => boolean;
-  /** The error for new proposals; undefined while this node accepts them. */
-  readonly refusal: () => RaftNodeError | undefined;
-  readonly incarnation: Uint8Array;
-  /** This node was removed from the cluster by the entry at this index or an earlier one. */
-  readonly onRemoved: (index: LogIndex) => void;
-  readonly onFailed: (error: RaftNodeError) => void;
-}
+type AppendResult = Appended | RaftNodeError;
 
 /**
- * Drives one Raft core. All input goes through {@link CoreLoop.enter}. The resulting work goes to storage, the state
- * machine and the peers, and their completions come back as input. No method blocks.
+ * Drives one Raft core. The sections of this class follow a proposal from the call to its result:
+ *
+ *                  proposer                              leader
+ *     1. propose   queues it until the turn ends
+ *     2. forward   sends the turn's batch        ---->
+ *     3. append    notes the index and term      <----   appends it to its log in memory
+ *     4. sync      writes and syncs the entry    <----   sends the entry, writes and syncs it
+ *                  acknowledges it               ---->   acknowledges it to its own core
+ *     5. commit    queues the entry              <----   has a majority, sends the commit index
+ *     6. apply     runs the state machine                runs the state machine
+ *     7. result    resolves the caller's promise
+ *
+ * A leader skips step 2 for its own proposals. No result crosses the network: the proposer computes it.
+ *
+ * All input goes through {@link CoreLoop.enter}, including the completions of the disk. No method blocks. Elections,
+ * peers and the taking and sending of snapshots belong to the {@link Supervisor}.
+ *
+ * Invariants:
+ * 1. A run becomes consecutive entries of one term, or none.
+ * 2. Writes complete in order, and a vote or an acknowledgement is delivered only after its write.
+ * 3. Only committed entries are applied, each once and in order, and none during a restore.
+ * 4. A proposal gets a result only from the entry with its index and its term.
  */
-export class CoreLoop {
+export class CoreLoop implements SupervisedLoop {
+  readonly supervisor: Supervisor;
   readonly reads: ReadBarriers;
-  /** Callers that wait for a membership or a leader. */
-  readonly waiters: ConditionWaiters = new ConditionWaiters();
-  readonly settledMembers: SettledMembers;
-  readonly removal: RemovalWatch;
-  readonly snapshots: Snapshotter;
-  /** Sends snapshots to followers and receives them from the leader. */
-  readonly exchange: SnapshotExchange;
-  readonly #parts: CoreLoopDependencies;
-  readonly #state: AppliedState;
-  readonly #router: ProposalRouter;
-  readonly #diskWatch: DiskWatch;
-  readonly #applyGate: ApplyGate | undefined;
-  readonly #slowLeader: SlowLeaderWatch | undefined;
+  readonly leaderWait: LeaderWait;
+  readonly forwarded: ForwardedBatches;
+  /** Only with `applyBeforeStored`. */
+  readonly applyGate: ApplyGate | undefined;
+  readonly #parts: LoopDependencies;
+  readonly #raft: Raft;
   readonly #notices: CommitNotices;
-  readonly #election: EagerElection;
-  readonly #founding: FoundingGuard;
   #ended = false;
   #turnScheduled = false;
   #pumpScheduled = false;
-  /** Whether this node was a learner at some point in this run, which proves that it was added with this storage. */
-  #wasAdded = false;
-  #softState: SoftState;
-  constructor(parts: CoreLoopDependencies) {
-    const { raft, clock, storage, observer, thresholds } = parts;
+  /** Tries a postponed membership change again. There is at most one; further ones are refused. */
+  #retryChange: (() => void) | undefined;
+  #begunWrites = 0;
+  #durableWrites = 0;
+  /** Batches of committed entries and installed snapshots, in log order. */
+  readonly #applyQueue: (Message | 'restore')[] = [];
+  #applyState: 'idle' | 'applying' | 'yielded' | 'restoring' = 'idle';
+  /** How many entries of the first queued batch are applied. */
+  #batchOffset = 0;
+  #queuedRestores = 0;
+  #restoring: Promise<void> | undefined;
+  #position: SnapshotMetadata;
+  /** The last index of a snapshot that replaced the log. Entries up to it must not be applied. */
+  #replacedThrough = 0;
+
+  constructor(parts: LoopDependencies) {
+    const { raft, settings, network } = parts;
+    const incarnation = parts.random.bytes(8);
+    const firstBatch = incarnation.subarray(0, 4).reduce((number, byte) => number * 256 + byte, 0);
     this.#parts = parts;
-    this.#softState = { role: raft.role, leader: raft.leader };
+    this.#raft = raft;
+    this.#position = parts.storage.view.snapshot().metadata;
+    this.#notices = new CommitNotices(network);
+    this.forwarded = new ForwardedBatches(parts.proposals, settings.electionTimeoutTicks, firstBatch);
+    if (settings.applyBeforeStored) this.applyGate = new ApplyGate();
     this.reads = new ReadBarriers({
-      maxWaitingReads: parts.maxWaitingReads,
-      retryTicks: parts.responseTimeoutTicks,
-      incarnation: parts.incarnation,
+      maxWaitingReads: settings.maxWaitingReads,
+      retryTicks: settings.electionTimeoutTicks,
+      incarnation,
       ask: (context) => raft.readIndex(context),
     });
-    this.exchange = createExchange(parts, {
-      enter: (input) => this.enter(input),
-      step: (message) => this.#step(message),
-      onUnusable: () => this.snapshots.onUnusable(),
-    });
-    const followers = createSnapshotFollowers({ raft, storage, exchange: this.exchange, members: () => this.members });
-    this.snapshots = new Snapshotter({
-      thresholds,
-      storage,
-      followers,
-      clock,
-      report: parts.report,
-      isStrict: parts.isStrict,
-      observer,
-      capture: () => this.#state.capture(),
-      untilStored: (index) => this.#applyGate?.untilStored(index),
-      onDurable: (index, sizeBytes) => parts.emit({ type: 'snapshot', index, sizeBytes }),
-      onBroken: (error) => this.#fail(error),
-    });
-    this.#router = new ProposalRouter({
-      ...parts,
-      voters: () => this.members.voters,
-      awaited: () => this.#founding.awaited,
-      correction: () => this.#founding.correction,
-      refusalOf: (sender) => this.#refusalOf(sender),
-    });
-    this.#diskWatch = new DiskWatch(parts);
-    if (parts.applyBeforeStored) {
-      const hungTicks = hungElectionTimeouts * parts.responseTimeoutTicks;
-      this.#applyGate = new ApplyGate({
-        isDiskWorking: () => !parts.isFull() && this.#diskWatch.waitTicks < hungTicks,
-        apply: (batch) => this.#state.add(batch),
-      });
-    }
-    if (parts.replacesSlowLeader && parts.network !== undefined) {
-      this.#slowLeader = new SlowLeaderWatch({
-        ...parts,
-        network: parts.network,
-        electionTimeoutTicks: parts.responseTimeoutTicks,
-        members: () => this.members,
-        diskMs: () => this.#diskWatch.delayMs,
-        isDiskSlow: () => this.#diskWatch.waitTicks > 2,
-      });
-    }
-    this.#notices = new CommitNotices({
-      send: (message) => parts.network?.send(message),
-      onHeld: () => this.scheduleTurn(),
-    });
-    this.settledMembers = new SettledMembers({
-      self: raft.id,
-      position: () => this.#state.position,
-      leaderTerm: () => (raft.role === 'leader' ? raft.term : undefined),
-      send: (to, message) => parts.network?.forward(to, message),
-      appendEmpty: () => this.#router.appendEmpty(),
-      waiters: this.waiters,
-      enter: (input) => this.enter(input),
-    });
-    this.removal = new RemovalWatch({
-      self: raft.id,
-      applied: () => this.applied,
-      members: () => this.members,
-      isLeader: () => raft.role === 'leader',
-      timeoutTicks: parts.responseTimeoutTicks,
-      enrolledAt: parts.identity.enrolledAt,
-      onRemoved: parts.onRemoved,
-    });
-    this.#founding = guardFounding(parts);
-    this.#election = new EagerElection({
-      self: raft.id,
-      clock,
-      random: parts.random,
-      leader: () => raft.leader,
-      members: () => this.members,
-      isConnected: (id) => parts.network?.isConnected(id) === true,
-      isAble: () =>
-        !this.#founding.isUndecided &&
-        !this.#founding.abstains &&
-        !this.#diskWatch.isStalled() &&
-        parts.refusal() === undefined,
-      isWriting: () => this.#diskWatch.isWriting,
-      campaign: () => this.enter(() => raft.campaign()),
-    });
-    this.#state = new AppliedState(parts, {
-      enter: (input) => this.enter(input),
-      isWanted: () => !this.#ended,
-      onMembers: (members) => this.#onMembers(members),
-      onApplied: (responses) => this.#onApplied(responses),
-      onFailed: (error) => this.#fail(error),
-    });
+    this.supervisor = new Supervisor(parts, this);
+    this.leaderWait = new LeaderWait(parts, this);
   }
 
-  /** Starts to receive messages, and to campaign when no leader is known. */
-  start(): void {
-    const { network, identity, raft, random } = this.#parts;
-    const state = {
-      leader: () => raft.leader,
-      isNew: () => raft.commit <= initialIndex,
-      promised: () => `${raft.term} ${raft.commit}`,
-      newMark: () => randomUuid(random),
-      isMember: (id: NodeId) => this.#isMember(id),
-      isRemoved: () => this.removal.seemsRemoved(),
-      removedAt: (id: NodeId) => this.#removedAt(id),
-      takesPings: this.#slowLeader !== undefined,
-    };
-    network?.start(identity, state, {
-      onMessage: (message) => {
-        if (message.type === MessageType.append || message.type === MessageType.heartbeat) this.removal.onLeader();
-        if (isVoteRequest(message) && this.#founding.abstains) return;
-        if (this.#diskWatch.pending >= maxPendingBatches && onlyAsksForResponse(message, raft)) return;
-        this.#router.onMessage(message);
-        this.#enterSoon(() => this.#step(message));
-      },
-      onForward: (from, message) => this.#enterSoon(() => this.#onForward(from, message)),
-      onPing: (from, message) => this.#slowLeader?.receive(from, message),
-      onUp: (id) => this.#onPeerUp(id),
-      onRefused: (...refused) => this.enter(() => this.#onRefused(...refused)),
-      onForeign: (...foreign) => this.enter(() => this.#founding.onForeign(...foreign)),
-      onRemoved: (index) => this.removal.onTold(index),
-      onConnectFailed: (id, failure) => this.enter(() => this.#founding.onConnectFailed(id, failure)),
-      onDown: (id) => this.enter(() => this.#onPeerLost(id)),
-      onGone: (id) => this.enter(() => this.#onPeerGone(id)),
-      onUnreachable: (id) => this.enter(() => raft.reportUnreachable(id)),
-      onSnapshot: (from, bytes) => {
-        this.removal.onLeader();
-        this.#enterSoon(() => this.exchange.receive(from, bytes));
-      },
-      onSnapshotRoom: (to) => this.#enterSoon(() => this.exchange.onRoom(to)),
-    });
-    this.#election.start();
-  }
+  // 1. Propose
 
-  /** The index of the last applied entry. */
-  get applied(): LogIndex {
-    return this.#state.position.index;
-  }
-
-  /** The membership as of {@link applied}. */
-  get members(): ConfState {
-    return this.#state.position.confState;
-  }
-
-  /** Why no leader can be reached; undefined if one can. */
-  get leaderProblem(): string | undefined {
-    return this.#router.leaderProblem;
-  }
-
-  /** Gives input to the core, then handles its output. An exception makes the node fail. */
-  enter(input: () => void): void {
-    if (this.#ended) return;
-    try {
-      input();
-      this.#pump();
-    } catch (thrown) {
-      this.#fail(toError(thrown));
-    }
+  /** Queues a proposal in its session envelope. @throws RaftNodeError if the disk, the log or the queue is full */
+  propose(bytes: Uint8Array, ownBytes: number, signal?: AbortSignal, stamp?: SessionStamp): Promise<ProposalResponse> {
+    const refusal = this.#parts.refusal();
+    if (refusal !== undefined) throw refusal;
+    const result = this.#parts.proposals.add(bytes, ownBytes, signal, stamp);
+    this.scheduleTurn();
+    return result;
   }
 
   /** Passes on the proposals and reads of this turn of the event loop, as one batch, when the turn ends. */
@@ -289,69 +132,365 @@ export class CoreLoop {
     this.#parts.clock.nextTurn(() => {
       this.#turnScheduled = false;
       this.enter(() => {
-        if (this.#router.route()) this.scheduleTurn();
+        this.#routeProposals();
         this.reads.ask();
       });
       if (!this.#ended) this.#notices.release();
     });
   }
 
-  tick(): void {
-    this.#diskWatch.tick();
-    this.enter(() => {
-      // Must run before the core's tick, whose quorum check resets the followers' activity flags. Stepping down needs
-      // those flags to choose a successor.
-      this.#resignIfStalled();
-      if (!this.#founding.abstains) this.#parts.raft.tick();
-      this.#slowLeader?.onTick();
-      this.reads.onTick();
-      if (this.#router.onTick()) this.scheduleTurn();
-      this.exchange.onTick();
-      this.#parts.network?.onTick(this.#parts.raft.role === 'leader');
-      this.settledMembers.onTick();
-      this.waiters.onTick();
-      this.removal.onTick();
-      this.#election.consider();
-      this.requestSnapshot();
+  #routeProposals(): void {
+    const { proposals, network } = this.#parts;
+    if (!this.leaderWait.releaseOrExpire()) return;
+    for (const run of runsOf(proposals.take())) {
+      const change = run[0]?.change;
+      if (this.#raft.role !== 'leader' && network !== undefined) this.#forward(run);
+      else if (change === undefined) this.#place(run, this.append(dataOf(run)));
+      else this.#appendChange(change, (result) => this.#place(run, result));
+    }
+    // One turn takes a limited number of bytes.
+    if (proposals.hasArrived) this.scheduleTurn();
+  }
+
+  // 2. Forward
+
+  #forward(run: Run): void {
+    const { leader } = this.#raft;
+    const batch = this.forwarded.takeNumber();
+    const change = run[0]?.change;
+    const request: ForwardRequest = change
+      ? { type: 'change', batch, change }
+      : { type: 'propose', batch, data: dataOf(run) };
+    if (this.#parts.network?.forward(leader, request)) this.forwarded.add(batch, leader, run);
+    else this.#place(run, notLeader(`the leader, node ${leader}, cannot be reached`));
+  }
+
+  /** On the leader: appends the proposals of another node, and responds with their position. */
+  onForwardRequest(from: NodeId, request: ForwardRequest): void {
+    const { raft, network, refusal } = this.#parts;
+    const { batch } = request;
+    const respond = (result: AppendResult): void => {
+      network?.forward(
+        from,
+        result instanceof RaftNodeError
+          ? { type: 'refused', batch, code: result.code, message: `node ${raft.id}: ${result.message}` }
+          : { type: 'appended', batch, ...result },
+      );
+    };
+    const refused = this.supervisor.refusalOf(from) ?? refusal();
+    if (refused !== undefined) respond(refused);
+    else if (request.type === 'change') this.#appendChange(request.change, respond);
+    else respond(this.append(request.data));
+  }
+
+  /** On the proposer. A batch that has timed out is no longer known. */
+  onForwardResponse(from: NodeId, response: ForwardResponse): void {
+    const run = this.forwarded.take(response.batch, from);
+    if (run === undefined) return;
+    if (response.type === 'appended')
+      this.#place(run, { firstIndex: logIndex(response.firstIndex), term: toTerm(response.term) });
+    else this.#place(run, new RaftNodeError(response.code, response.message, { retriable: true }));
+  }
+
+  // 3. Append
+
+  /** Appends one entry for each proposal, if this node leads. */
+  append(data: readonly Uint8Array[]): AppendResult {
+    const { raft, review } = this.#parts;
+    return this.#appendWith(data.length, () => raft.propose(review?.(data, raft.term, raft.lastIndex + 1) ?? data));
+  }
+
+  /**
+   * A new leader cannot tell a healthy follower from a silent one yet, and the removal of a leader always meets a new
+   * one. So it waits for the followers, but responds before a forwarded change counts as lost.
+   */
+  #appendChange(change: CheckedChange, respond: (result: AppendResult) => void): void {
+    const { followers } = this.supervisor;
+    const refusal = refuseChange(change, this.#raft, followers);
+    if (refusal?.code === 'RAFT_NODE_NO_MAJORITY' && this.#retryChange === undefined && followers.areAwaited)
+      this.#retryChange = () => this.#appendChange(change, respond);
+    else respond(refusal ?? this.#appendWith(1, () => this.#raft.proposeConfChange(change)));
+  }
+
+  /** The core appends synchronously, so the end of its log identifies the entries. */
+  #appendWith(count: number, propose: () => void): AppendResult {
+    const { role, lastIndex, term } = this.#raft;
+    if (role !== 'leader') return notLeader('this node is not the leader');
+    try {
+      propose();
+    } catch (thrown) {
+      if (!isProposalDropped(thrown)) throw thrown;
+      assert(this.#raft.lastIndex === lastIndex, 'a dropped proposal is in the log');
+      return dropped(thrown);
+    }
+    assert(this.#raft.lastIndex === lastIndex + count, 'a proposal is not one entry');
+    return { firstIndex: logIndex(lastIndex + 1), term };
+  }
+
+  /** On the proposer: notes which entry each proposal has become, for step 7, or rejects them all. */
+  #place(run: Run, result: AppendResult): void {
+    const { proposals } = this.#parts;
+    if (result instanceof RaftNodeError) {
+      proposals.refuse(run, () => new RaftNodeError(result.code, result.message, { retriable: result.retriable }));
+      return;
+    }
+    for (const [at, proposal] of run.entries())
+      proposals.place(proposal, logIndex(result.firstIndex + at), result.term);
+  }
+
+  // 4. Sync
+
+  /** Hands out the core's output after each input. A leader sends its entries while its own disk writes them. */
+  #pump(): void {
+    while (!this.#ended && this.#raft.hasReady()) {
+      const { softState, readStates, messages } = this.#raft.ready();
+      if (softState !== undefined) this.supervisor.onSoftState(softState);
+      this.reads.onReadStates(readStates);
+      for (const message of messages) {
+        if (message.to === localAppendThread) this.#write(message);
+        else if (message.to === localApplyThread) this.#onCommitted(message);
+        else this.#deliver(message);
+      }
+    }
+    this.reads.release(this.applied);
+  }
+
+  /** The `responses` are the votes and acknowledgements that depend on this write. */
+  #write({ entries, responses, snapshot, term, vote, commit }: Message): void {
+    const { proposals, storage, clock, observer } = this.#parts;
+    // Proposals fail here if a later leader has replaced their entries.
+    proposals.onAppended(entries);
+    const startMs = clock.monotonicMs();
+    const number = ++this.#begunWrites;
+    const metadata = snapshot?.metadata;
+    const firstIndex = metadata?.index ?? entries[0]?.index;
+    const hardState = term > 0 || vote > 0 || commit > 0 ? { term, vote, commit } : undefined;
+    this.supervisor.onWrite(entries, responses);
+    if (firstIndex !== undefined) this.applyGate?.beginWrite(firstIndex);
+    if (metadata !== undefined) this.#replacedThrough = metadata.index;
+    storage.append({ entries, hardState, snapshot: metadata }, () => {
+      this.#durableWrites++;
+      this.supervisor.disk.end();
+      if (entries.length > 0) observer.onAppend?.(clock.monotonicMs() - startMs, entries.length);
+      this.enter(() => {
+        assert(number === this.#durableWrites, 'writes complete out of order');
+        if (firstIndex !== undefined && this.applyGate !== undefined) {
+          this.applyGate.endWrite();
+          this.#releaseCommitted(this.applyGate);
+        }
+        if (metadata !== undefined) this.#queueRestore(metadata.index);
+        for (const response of responses) this.#deliver(response);
+      });
     });
   }
 
-  /** Takes a requested snapshot, unless entries are being applied; then it is taken after them. */
-  requestSnapshot(): void {
-    if (!this.#state.busy) this.snapshots.onApplied(this.applied);
+  /** A lost message is not reported here, because the transport reports unreachable peers. */
+  #deliver(message: Message): void {
+    // A removed leader still gets its own last acknowledgements, which the core refuses.
+    if (message.to === this.#raft.id) this.step(message);
+    else if (message.type === MessageType.snapshot) this.supervisor.exchange.send(message);
+    else if (message.type !== MessageType.append) this.#parts.network?.send(message);
+    else if (this.#notices.send(message) === 'held') this.scheduleTurn();
+    if (this.supervisor.isGrant(message)) this.supervisor.election.yield();
   }
 
-  /** Steps down if this node is the leader, because it cannot append. */
-  resign(why: string): void {
-    this.enter(() => this.#resign(why));
+  // 5. Commit
+
+  /**
+   * Gives the core a message of a peer, or of this node's disk. When a majority has acknowledged an entry, or the leader
+   * says so, the next pump passes it to `#onCommitted`.
+   */
+  step(message: Message): void {
+    requireWholeLog(message, this.#raft);
+    try {
+      this.#raft.step(message);
+    } catch (thrown) {
+      // The sender or this node is not a member. Such messages are dropped.
+      if (!(thrown instanceof RaftError)) throw thrown;
+      this.#parts.logger.debug({ from: message.from, code: thrown.code }, 'dropped a message that the core refuses');
+    }
   }
 
-  /** Ignores all input from now on. */
-  end(): void {
-    this.#ended = true;
-    this.#election.stop();
-    this.#applyGate?.end();
-    this.#parts.network?.stop();
+  /** Without a gate, the core hands out only entries that this node has stored. */
+  #onCommitted(batch: Message): void {
+    if (this.applyGate === undefined) {
+      this.#queueBatch(batch);
+    } else {
+      this.applyGate.hold(batch);
+      this.#releaseCommitted(this.applyGate);
+    }
   }
 
-  /** Resolves when all work in progress has ended. */
-  async idle(): Promise<void> {
-    await Promise.all([this.snapshots.idle(), this.exchange.stop(), this.#state.idle()]);
+  #releaseCommitted(gate: ApplyGate): void {
+    const { disk } = this.supervisor;
+    for (let batch = gate.take(disk); batch !== undefined; batch = gate.take(disk)) this.#queueBatch(batch);
   }
 
-  /** Saves the applied state, and returns the file's path. Call it after {@link end} and {@link idle}. */
-  async saveLastSnapshot(): Promise<string | undefined> {
-    const { metadata, snapshot } = this.#state.capture();
-    return await this.#parts.storage.saveLastSnapshot?.(metadata, snapshot);
+  #queueBatch(batch: Message): void {
+    const { observer, proposals, clock } = this.#parts;
+    const last = batch.entries.at(-1);
+    assert(last !== undefined && last.index <= this.#raft.commit, 'a batch is not committed');
+    if (observer.onCommit !== undefined) {
+      const nowMs = clock.monotonicMs();
+      for (const { index } of batch.entries) {
+        const proposedMs = proposals.proposedMs(index);
+        if (proposedMs !== undefined) observer.onCommit(nowMs - proposedMs);
+      }
+    }
+    this.#applyQueue.push(batch);
+    if (this.#applyState === 'idle') this.#apply();
+  }
+
+  // 6. Apply, and 7. Result
+
+  /** Works through the queue until it is empty, the turn's budget is used, or a restore begins. */
+  #apply(): void {
+    const { clock, observer } = this.#parts;
+    const queue = this.#applyQueue;
+    const startMs = clock.monotonicMs();
+    let elapsedMs = 0;
+    let count = 0;
+    assert(this.#applyState !== 'applying', 'apply is reentered');
+    this.#applyState = 'applying';
+    for (let batch = queue[0]; typeof batch === 'object' && elapsedMs < applyBudgetMs; batch = queue[0]) {
+      this.#applyEntry(batch.entries[this.#batchOffset] as Entry);
+      if (++this.#batchOffset === batch.entries.length) this.#finishBatch(batch);
+      count++;
+      elapsedMs = clock.monotonicMs() - startMs;
+    }
+    if (queue.length === 0) {
+      this.#applyState = 'idle';
+    } else if (elapsedMs < applyBudgetMs) {
+      this.#applyState = 'restoring';
+      this.#restoring = this.#restore();
+    } else {
+      this.#applyState = 'yielded';
+      clock.nextTurn(() => this.enter(() => this.#apply()));
+    }
+    if (count > 0) observer.onApply?.(elapsedMs, count);
+  }
+
+  #applyEntry(entry: Entry): void {
+    const { index, term, type } = entry;
+    if (index <= this.#replacedThrough) return;
+    assert(index === this.applied + 1, 'an entry is applied out of order');
+    const before = this.members;
+    let result: ApplyOutcome = emptyResult;
+    if (type === EntryType.normal) {
+      if (entry.data.length > 0) result = this.#applyData(entry);
+      this.#position = { index, term, confState: before };
+    } else {
+      const changed = this.#applyChange(entry);
+      if (changed === undefined) result = 'impossible';
+      this.#position = { index, term, confState: changed ?? before };
+      this.supervisor.onMembers(before);
+    }
+    // Step 7 resolves the proposal that was placed at this index, or rejects it if its term differs. An entry can
+    // overtake the leader's response of step 3; its result is then kept until `#place`.
+    this.#parts.proposals.onApplied(entry, result);
+  }
+
+  #applyData(entry: Entry): ApplyOutcome {
+    try {
+      return this.#parts.machine.apply(entry);
+    } catch (cause) {
+      reportIfProgrammingError(cause);
+      const message = `the state machine threw at entry ${entry.index}: ${toError(cause).message}`;
+      throw new RaftNodeError('RAFT_NODE_STATE_MACHINE_FAILED', message, { cause, outcome: 'unknown' });
+    }
+  }
+
+  /** @returns undefined for an impossible change, which every node ignores */
+  #applyChange(entry: Entry): ConfState | undefined {
+    const change = decodeConfChange(entry);
+    assert(change !== undefined, () => `entry ${entry.index} of type ${entry.type} holds no membership change`);
+    try {
+      const changed = this.#raft.applyConfChange(change);
+      return withAddresses(changed, this.members, change.context);
+    } catch (thrown) {
+      if (isRaftError(thrown, 'RAFT_CONF_CHANGE_INVALID')) return undefined;
+      throw thrown;
+    }
+  }
+
+  /** The `responses` tell the core that the batch is applied, so that it hands out more. */
+  #finishBatch({ responses }: Message): void {
+    this.#batchOffset = 0;
+    this.#applyQueue.shift();
+    for (const response of responses) this.#deliver(response);
+    this.reads.release(this.applied);
+    this.supervisor.waiters.look();
+    this.considerSnapshot();
+  }
+
+  /** Takes a snapshot that is due, but not within a batch or before a restore: the core's applied index lags then. */
+  considerSnapshot(): void {
+    if (this.#batchOffset === 0 && this.#queuedRestores === 0) this.supervisor.snapshots.onApplied(this.applied);
+  }
+
+  // On a follower that lags, a snapshot from the leader takes the place of steps 5 to 7.
+
+  #queueRestore(index: LogIndex): void {
+    const { emit, storage } = this.#parts;
+    emit({ type: 'snapshot', index, sizeBytes: storage.snapshots.current?.sizeBytes ?? 0 });
+    this.#queuedRestores++;
+    this.#applyQueue.push('restore');
+    if (this.#applyState === 'idle') this.#apply();
+  }
+
+  async #restore(): Promise<void> {
+    const { storage, machine, clock, observer } = this.#parts;
+    const startMs = clock.monotonicMs();
+    try {
+      const restored = await restoreStateMachine({
+        snapshots: storage.snapshots,
+        machine,
+        clock,
+        isWanted: () => !this.#ended,
+      });
+      if (restored === undefined) return;
+      observer.onRestore?.(clock.monotonicMs() - startMs, restored.sizeBytes);
+      this.enter(() => this.#finishRestore(restored.metadata));
+    } catch (thrown) {
+      this.fail(thrown);
+    }
+  }
+
+  #finishRestore(metadata: SnapshotMetadata): void {
+    const { index } = metadata;
+    const before = this.members;
+    assert(this.#applyState === 'restoring' && this.#applyQueue[0] === 'restore', 'no restore has begun');
+    assert(index >= this.applied, 'a restored snapshot lacks applied entries');
+    this.#position = metadata;
+    this.#parts.emit({ type: 'restored', index });
+    this.supervisor.onMembers(before);
+    // A snapshot has no results, so the proposals that it covers fail with an unknown outcome.
+    this.#parts.proposals.onRestored(index);
+    this.#queuedRestores--;
+    this.#applyQueue.shift();
+    this.#apply();
+  }
+
+  // Input, timeouts and shutdown
+
+  /** Gives input to the core, then handles its output. An exception makes the node fail. */
+  enter(input: () => void): void {
+    if (this.#ended) return;
+    try {
+      input();
+      this.#pump();
+    } catch (thrown) {
+      this.fail(thrown);
+    }
   }
 
   /** Gives input to the core, and handles the output once for all input of the same turn. */
-  #enterSoon(input: () => void): void {
+  enterSoon(input: () => void): void {
     if (this.#ended) return;
     try {
       input();
     } catch (thrown) {
-      this.#fail(toError(thrown));
+      this.fail(thrown);
       return;
     }
     if (this.#pumpScheduled) return;
@@ -362,269 +501,94 @@ export class CoreLoop {
     });
   }
 
-  #step(message: Message): void {
-    this.#assertWhole(message);
-    try {
-      this.#parts.raft.step(message);
-    } catch (thrown) {
-      // The sender or this node is not a member. Such messages are dropped.
-      if (!(thrown instanceof RaftError)) throw thrown;
-      this.#parts.logger.debug({ from: message.from, code: thrown.code }, 'dropped a message that the core refuses');
-    }
+  /** Retries or fails the reads and proposals that wait for another node. */
+  onTick(): void {
+    this.reads.onTick();
+    this.forwarded.onTick();
+    const retry = this.#retryChange;
+    this.#retryChange = undefined;
+    retry?.();
+    this.leaderWait.onTick();
+    if (this.leaderWait.releaseOrExpire()) this.scheduleTurn();
   }
 
-  /**
-   * The commit index in a heartbeat never exceeds what the follower has acknowledged. If the log is shorter, it has
-   * lost entries.
-   */
-  #assertWhole({ type, commit, from, term }: Message): void {
-    const { raft } = this.#parts;
-    if (type !== MessageType.heartbeat || commit <= raft.lastIndex || term < raft.term) return;
-    const message = `node ${raft.id} acknowledged entries up to ${commit} to node ${from}, but its log ends at ${raft.lastIndex}`;
-    throw new RaftNodeError(
-      'RAFT_NODE_IDENTITY_MISSING',
-      `${message}: later votes and acknowledged entries are lost. Its directory was emptied, truncated, or restored from an older copy`,
-    );
+  /** The last applied entry, and the membership as of it. */
+  get position(): SnapshotMetadata {
+    return this.#position;
   }
 
-  #onForward(from: NodeId, message: ForwardMessage): void {
-    if (message.type === 'settle' || message.type === 'settled') this.settledMembers.receive(from, message);
-    else this.#router.onForward(from, message);
+  get applied(): LogIndex {
+    return this.#position.index;
   }
 
-  #resignIfStalled(): void {
-    if (this.#parts.raft.role === 'leader' && this.#diskWatch.isStalled()) this.#resign('its disk does not respond');
+  get members(): ConfState {
+    return this.#position.confState;
   }
 
-  /** Steps down while this node cannot append, if there is another voter. */
-  #resign(why: string): void {
-    const { raft, logger } = this.#parts;
-    const { voters, votersOutgoing } = this.members;
-    if (raft.role !== 'leader' || voters.length + votersOutgoing.length < 2) return;
-    logger.error({ term: raft.term, why }, 'leader steps down');
-    raft.resign();
-  }
-
-  #onRefused(by: NodeId, { knownStorageId, isOlderCopy }: Refusal, isStranger: boolean): void {
-    const { identity, isNew, logger, raft } = this.#parts;
-    if (isStranger && this.#founding.isEstablished(this.members)) {
-      const what = 'is not a member, or belongs to another cluster with the same clusterId';
-      logger.error({ peer: by }, `node ${by} ${what}; check its addresses`);
-      return;
-    }
-    if (isStranger && identity.firstVoters.length === 1 && this.#parts.network?.isGuest(by) === true)
-      throw refusedByGuest(raft.id, by);
-    if (isOlderCopy === true) {
-      const older = `node ${by} knows a later state of the storage of node ${raft.id}: this directory is an older copy`;
-      throw new RaftNodeError(
-        'RAFT_NODE_IDENTITY_MISSING',
-        `${older}, and later votes and acknowledged entries are lost`,
-      );
-    }
-    const message = `node ${by} knows node ${raft.id} with storage ${knownStorageId}; this one is ${identity.storageId}`;
-    // New storage may have replaced the storage that the peer knows. The same applies to an initial voter's storage,
-    // even after a restart, because a peer that was also new may have accepted it.
-    const mayBeKnownBefore = (isNew && identity.enrolledAt === undefined) || identity.firstVoters.includes(raft.id);
-    // Otherwise, or if this node was added with this storage, it is a valid member and the peer has not caught up yet.
-    if (!mayBeKnownBefore || this.#wasAdded) logger.error({ by, knownStorageId }, message);
-    else
-      throw new RaftNodeError(
-        'RAFT_NODE_IDENTITY_MISSING',
-        `${message}: its votes and acknowledged entries are lost; remove this node from the cluster, and add it again on an empty directory`,
-      );
-    // The peer would learn from the log that this node was added again, but it does not accept the log from this node.
-    if (namesMember(this.members, by)) {
-      this.#resign(`node ${by} does not know yet that this node was added again, and refuses to follow it`);
-    }
-  }
-
-  #onPeerUp(id: NodeId): void {
-    this.#slowLeader?.onPeerUp(id);
-    // The peer ignored everything that was sent before it accepted this node.
-    this.enter(() => this.#parts.raft.reportUnreachable(id));
-    this.#election.consider();
-    // Proposals may be waiting for a connection to the leader.
-    this.scheduleTurn();
-  }
-
-  /** Whether this node has applied a removal of that one, in any run, and has not seen it added again. */
-  wasRemoved(id: NodeId): boolean {
-    return this.#parts.identity.knownPeers.marks.forgottenAt(id) !== undefined && !this.#isMember(id);
-  }
-
-  /** A removed node needs an election timeout to be sure of its removal, and must not write meanwhile. */
-  #refusalOf(sender: NodeId): RaftNodeError | undefined {
-    if (!this.wasRemoved(sender)) return undefined;
-    const { raft } = this.#parts;
-    if (raft.role === 'leader' && this.#state.position.term === raft.term)
-      return new RaftNodeError(
-        'RAFT_NODE_REMOVED',
-        `node ${sender} was removed from cluster "${this.#parts.clusterId}"`,
-      );
-    // An entry that is not applied yet may add it again.
-    return new RaftNodeError('RAFT_NODE_NOT_LEADER', `it does not know yet whether node ${sender} is a member`);
-  }
-
-  /** After a restart, the applied entries may not include a removal yet that this node has applied before. */
-  #isMember(id: NodeId): boolean {
-    const removedAt = this.#parts.identity.knownPeers.marks.forgottenAt(id) ?? 0;
-    return namesMember(this.members, id) && removedAt <= this.applied;
-  }
-
-  /** The index of the entry that removed this node; undefined for members and for nodes that never were one. */
-  #removedAt(id: NodeId): number | undefined {
-    const { members } = this;
-    if (members.voters.length === 0 || namesMember(members, id)) return undefined;
-    return this.#parts.identity.knownPeers.marks.forgottenAt(id);
-  }
-
-  #onPeerLost(id: NodeId): void {
-    this.#parts.raft.reportUnreachable(id);
-    this.#router.onPeerLost(id);
-    this.exchange.onPeerLost(id);
-  }
-
-  /** The process of a peer has ended. If it was the leader, there is no need to wait for the election timeout. */
-  #onPeerGone(id: NodeId): void {
-    const { raft, logger } = this.#parts;
-    if (raft.leader !== id) return;
-    logger.info({ leader: id, term: raft.term }, "the leader's process ended");
-    raft.forgetLeader();
-  }
-
-  #pump(): void {
-    const { raft } = this.#parts;
-    while (!this.#ended && raft.hasReady()) {
-      const { softState, readStates, messages } = raft.ready();
-      if (softState !== undefined) this.#onSoftState(softState);
-      this.reads.onReadStates(readStates);
-      for (const message of messages) this.#route(message);
-    }
-    this.reads.release(this.applied);
-  }
-
-  #route(message: Message): void {
-    if (message.to === localAppendThread) this.#append(message);
-    else if (message.to === localApplyThread) (this.#applyGate ?? this.#state).add(message);
-    else this.#deliver([message]);
-  }
-
-  #append({ entries, responses, snapshot, term, vote, commit }: Message): void {
-    const { proposals, storage, clock, observer } = this.#parts;
-    proposals.onAppended(entries);
-    const startMs = clock.monotonicMs();
-    this.#diskWatch.begin();
-    this.#slowLeader?.onAppended(entries);
-    const firstIndex = snapshot?.metadata.index ?? entries[0]?.index;
-    if (firstIndex !== undefined) this.#applyGate?.beginWrite(firstIndex);
-    if (responses.some((message) => isGrant(message, this.#parts.raft.id))) this.#election.yield();
-    const hardState: HardState | undefined = term > 0 || vote > 0 || commit > 0 ? { term, vote, commit } : undefined;
-    if (snapshot !== undefined) this.#state.replaceThrough(snapshot.metadata.index);
-    storage.append({ entries, hardState, snapshot: snapshot?.metadata }, () => {
-      this.#diskWatch.end();
-      if (entries.length > 0) observer.onAppend?.(clock.monotonicMs() - startMs, entries.length);
-      this.enter(() => {
-        if (firstIndex !== undefined) this.#applyGate?.endWrite();
-        if (snapshot !== undefined) this.#state.onInstalled(snapshot.metadata.index);
-        this.#deliver(responses);
-      });
-    });
-  }
-
-  #deliver(messages: readonly Message[]): void {
-    const { raft, network } = this.#parts;
-    for (const message of messages) {
-      // A removed leader still gets its own last acknowledgements, which the core refuses.
-      if (message.to === raft.id) this.#step(message);
-      else if (message.type === MessageType.snapshot) this.exchange.send(message);
-      // A lost message is not reported here, because the transport reports unreachable peers.
-      else if (message.type === MessageType.append) this.#notices.send(message);
-      else network?.send(message);
-      if (isGrant(message, raft.id)) this.#election.yield();
-    }
-  }
-
-  #onMembers(members: ConfState): void {
-    if (members.learners.includes(this.#parts.raft.id)) this.#wasAdded = true;
-    this.exchange.onMembers(members);
-    this.#parts.network?.onMembers();
-    this.waiters.look();
-    this.#election.consider();
-    // The core rejected responses from a leader that it did not yet know as a member, so repeat the reads.
-    this.reads.repeat();
-    this.scheduleTurn();
-  }
-
-  #onApplied(responses: readonly Message[]): void {
-    this.#deliver(responses);
-    this.reads.release(this.applied);
-    this.waiters.look();
-    this.requestSnapshot();
-  }
-
-  #onSoftState(next: SoftState): void {
-    const { raft, emit, logger } = this.#parts;
-    const before = this.#softState;
-    this.#softState = next;
-    const { term } = raft;
-    if (next.role !== before.role) {
-      logger.info({ role: next.role, term }, `became ${next.role}`);
-      if (next.role === 'leader') this.#founding.onLeading();
-      emit({ type: 'role', role: next.role, term });
-      if (before.role === 'leader') this.exchange.onLeadershipLost();
-      if (next.role === 'candidate') this.#election.yield();
-    }
-    if (next.leader === before.leader) return;
-    emit({ type: 'leader', leader: next.leader, term });
-    this.waiters.look();
-    this.#election.consider();
-    this.#router.onLeader(next.leader);
-    this.#slowLeader?.onLeaderChange();
-    this.reads.repeat();
-    this.reads.ask();
-    this.scheduleTurn();
-  }
-
-  #fail(cause: Error): void {
+  fail(thrown: unknown): void {
     if (this.#ended) return;
     this.#ended = true;
-    this.#parts.onFailed(cause instanceof RaftNodeError ? cause : broken(cause));
+    this.#parts.onFailed(thrown instanceof RaftNodeError ? thrown : broken(toError(thrown)));
+  }
+
+  /** Ignores all input from now on. */
+  end(): void {
+    this.#ended = true;
+    this.supervisor.election.stop();
+    this.applyGate?.end();
+    this.#parts.network?.stop();
+  }
+
+  /** Resolves when all work in progress has ended. */
+  async idle(): Promise<void> {
+    await Promise.all([this.supervisor.snapshots.idle(), this.supervisor.exchange.stop(), this.#restoring]);
+  }
+
+  /** Saves the applied state, and returns the file's path. Call it after {@link end} and {@link idle}. */
+  async saveLastSnapshot(): Promise<string | undefined> {
+    assert(this.#ended, 'the last snapshot is taken too early');
+    return await this.#parts.storage.saveLastSnapshot?.(this.#position, this.#parts.machine.snapshot());
   }
 }
 
-function guardFounding(parts: CoreLoopDependencies): FoundingGuard {
-  const { raft, isAloneByDefault, needsAll, identity, network, logger } = parts;
-  const failures = (): ReadonlyMap<NodeId, PeerFailure> => network?.failures ?? new Map();
-  return new FoundingGuard({
-    self: raft.id,
-    isAloneByDefault,
-    needsAll,
-    firstVoters: identity.firstVoters,
-    enrolledAt: identity.enrolledAt,
-    directory: parts.directory,
-    lastIndex: () => raft.lastIndex,
-    isNew: (id) => network?.isNew(id) === true,
-    term: () => raft.term,
-    failures,
-    logger,
-    report: parts.report,
-  });
+const emptyResult: Uint8Array = new Uint8Array(0);
+
+/** Splits proposals, in order, into runs of data proposals and single membership changes. */
+function runsOf(batch: readonly PendingProposal[]): readonly Run[] {
+  const runs: PendingProposal[][] = [];
+  for (const proposal of batch) {
+    const last = runs.at(-1);
+    const joins = last !== undefined && proposal.change === undefined && last[0]?.change === undefined;
+    if (joins) last.push(proposal);
+    else runs.push([proposal]);
+  }
+  return runs;
 }
 
-/** Whether a message brings no new term, entries or commit index. Its sender repeats it until the response arrives. */
-function onlyAsksForResponse({ type, term, index, entries, commit }: Message, raft: Raft): boolean {
-  if (type !== MessageType.append || term > raft.term) return type === MessageType.preVote;
-  const last = index + entries.length;
-  return index > raft.lastIndex || (last <= raft.lastIndex && Math.min(commit, last) <= raft.commit);
+function dataOf(run: Run): readonly Uint8Array[] {
+  return run.map(({ data }) => data);
 }
 
-function isVoteRequest({ type }: Message): boolean {
-  return type === MessageType.vote || type === MessageType.preVote;
+/**
+ * The commit index in a heartbeat never exceeds what the follower has acknowledged. If the log is shorter, it has
+ * lost entries.
+ */
+function requireWholeLog({ type, commit, from, term }: Message, raft: Raft): void {
+  if (type !== MessageType.heartbeat || commit <= raft.lastIndex || term < raft.term) return;
+  const message = `node ${raft.id} acknowledged entries up to ${commit} to node ${from}, but its log ends at ${raft.lastIndex}`;
+  throw new RaftNodeError(
+    'RAFT_NODE_IDENTITY_MISSING',
+    `${message}: later votes and acknowledged entries are lost. Its directory was emptied, truncated, or restored from an older copy`,
+  );
 }
 
-/** Whether this message grants a vote or pre-vote to another node. */
-function isGrant({ type, to, reject }: Message, self: NodeId): boolean {
-  return (type === MessageType.voteResponse || type === MessageType.preVoteResponse) && to !== self && !reject;
+function notLeader(message: string): RaftNodeError {
+  return new RaftNodeError('RAFT_NODE_NOT_LEADER', message, { retriable: true });
+}
+
+function dropped(error: RaftError): RaftNodeError {
+  const code = error.code === 'RAFT_UNCOMMITTED_FULL' ? 'RAFT_NODE_QUEUE_FULL' : 'RAFT_NODE_NOT_LEADER';
+  return new RaftNodeError(code, error.message, { cause: error, retriable: error.retriable });
 }
 
 function broken(cause: Error): RaftNodeError {

@@ -69,7 +69,7 @@ export class MembershipCalls {
     const appended = this.#dependencies.proposals.addChange(checked, signal);
     loop.scheduleTurn();
     await appended;
-    return loop.settledMembers.wait(signal);
+    return loop.supervisor.settledMembers.wait(signal);
   }
 
   /** @throws RaftNodeError `RAFT_NODE_CHANGE_INVALID` */
@@ -92,7 +92,7 @@ export class MembershipCalls {
     const { maxLeaderWaitMs, tickIntervalMs } = this.#dependencies.settings;
     const node = {
       readBarrier: (own: AbortSignal) => this.#dependencies.readBarrier({ signal: own }),
-      leaderProblem: () => loop.leaderProblem,
+      leaderProblem: () => loop.leaderWait.problem,
     };
     return catchUp({ ...node, clock: this.#dependencies.clock, maxLeaderWaitMs, tickIntervalMs }, signal);
   }
@@ -118,7 +118,7 @@ export class MembershipCalls {
       const message = `node ${to} is not the leader after ${maxTicks} ticks; the known leader is node ${raft.leader}`;
       return new RaftNodeError('RAFT_NODE_TRANSFER_FAILED', message, { outcome: 'unknown', retriable: true });
     };
-    await loop.waiters.wait({ isMet, limit: { ticks: maxTicks, error } }, signal);
+    await loop.supervisor.waiters.wait({ isMet, limit: { ticks: maxTicks, error } }, signal);
   }
 
   /**

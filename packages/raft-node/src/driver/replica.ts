@@ -53,13 +53,10 @@ import { hasResumed, idleCommitSaver, resumesAtCommit } from './resume.ts';
 import { serializable } from './serializable-status.ts';
 import { foundsAlone, type RaftNodeSettings } from './settings.ts';
 import type { StartGate } from './start-gate.ts';
+import type { Supervisor } from './supervisor.ts';
 import { type StopTicker, startTicker } from './ticker.ts';
 
 const maxAppendBytes = 1024 * 1024;
-
-/** In election timeouts: the append latency that counts as a disk stall, and the recovery time after a stall. */
-const stallElectionTimeouts = 2;
-const trustElectionTimeouts = 3;
 
 /** Parts of a running node that are not in its public interface. */
 export interface ReplicaInside {
@@ -73,6 +70,7 @@ interface Running {
   readonly raft: Raft;
   readonly storage: ReplicaStorage;
   readonly loop: CoreLoop;
+  readonly supervisor: Supervisor;
   readonly files: FileWatch;
   readonly stopTicker: StopTicker;
 }
@@ -224,9 +222,9 @@ export class Replica implements RaftNode {
   }
 
   async takeSnapshot(): Promise<LogIndex> {
-    const { loop } = this.#assertRunning();
-    const index = loop.snapshots.request();
-    loop.enter(() => loop.requestSnapshot());
+    const { loop, supervisor } = this.#assertRunning();
+    const index = supervisor.snapshots.request();
+    loop.enter(() => loop.considerSnapshot());
     return index;
   }
 
@@ -246,9 +244,9 @@ export class Replica implements RaftNode {
       queuedProposals: this.#proposals.count,
       waitingReads: running?.loop.reads.count ?? 0,
       logBytes: running?.storage.logBytes ?? 0,
-      transfers: running?.loop.exchange.transfers ?? [],
+      transfers: running?.supervisor.exchange.transfers ?? [],
       sessions: this.#machine.sessionCount,
-      ...(running?.loop.removal.isRemoved && { isRemoved: true }),
+      ...(running?.supervisor.removal.isRemoved && { isRemoved: true }),
     });
   }
 
@@ -265,7 +263,7 @@ export class Replica implements RaftNode {
       return met !== undefined;
     };
     if (this.#closedGate && !isMet()) await this.#closedGate.untilRunning(signal);
-    if (met === undefined) await this.#assertRunning().loop.waiters.wait({ isMet }, signal);
+    if (met === undefined) await this.#assertRunning().supervisor.waiters.wait({ isMet }, signal);
     return met ?? this.status();
   }
 
@@ -287,19 +285,14 @@ export class Replica implements RaftNode {
     stamp?: SessionStamp,
   ): Promise<ProposalResponse> {
     if (this.#closedGate) return this.#proposals.add(bytes, ownBytes, signal, stamp);
-    const { loop, storage } = this.#assertMember();
-    const refusal = this.#refusal(storage);
-    if (refusal !== undefined) throw refusal;
-    const result = this.#proposals.add(bytes, ownBytes, signal, stamp);
-    loop.scheduleTurn();
-    return result;
+    return this.#assertMember().loop.propose(bytes, ownBytes, signal, stamp);
   }
 
   /** A deadline usually passes because there is no leader, so the error says why there is none. */
   #explainAbort<Result>(call: Promise<Result>, signal: AbortSignal | undefined): Promise<Result> {
     if (signal === undefined) return call;
     return call.catch((thrown: unknown) => {
-      const problem = this.#closedGate?.problem ?? this.#running?.loop.leaderProblem;
+      const problem = this.#closedGate?.problem ?? this.#running?.loop.leaderWait.problem;
       if (!(thrown instanceof RaftNodeError) || thrown.code !== 'RAFT_NODE_ABORTED' || problem === undefined)
         throw thrown;
       const { code, message, cause, outcome } = thrown;
@@ -328,7 +321,7 @@ export class Replica implements RaftNode {
 
   #assertMember(): Running {
     const running = this.#assertRunning();
-    if (running.loop.removal.isRemoved) throw this.#removedError();
+    if (running.supervisor.removal.isRemoved) throw this.#removedError();
     return running;
   }
 
@@ -352,7 +345,7 @@ export class Replica implements RaftNode {
     }
     const { maxLogBytes } = this.#settings;
     if (storage.logBytes <= maxLogBytes) return undefined;
-    const failure = this.#running?.loop.snapshots.failure;
+    const failure = this.#running?.supervisor.snapshots.failure;
     const why = failure === undefined ? '' : `; the last snapshot failed: ${failure.message}`;
     const message = `the log without a snapshot has ${storage.logBytes} bytes; maxLogBytes is ${maxLogBytes}${why}`;
     return new RaftNodeError('RAFT_NODE_QUEUE_FULL', message, { retriable: true });
@@ -382,7 +375,7 @@ export class Replica implements RaftNode {
       throw thrown;
     }
     this.#phase = 'running';
-    this.#running.loop.start();
+    this.#running.supervisor.start();
   }
 
   get #resumesAtCommit(): boolean {
@@ -400,13 +393,12 @@ export class Replica implements RaftNode {
     const settings = this.#settings;
     const { clock, random } = this.#dependencies;
     const observer = isolateObserver(this.#dependencies.observer ?? {}, this.#logger);
-    const restored = storage.view.snapshot().metadata;
     const raft = createRaft(
       {
         id: nodeId(settings.nodeId),
         electionTimeoutTicks: settings.electionTimeoutTicks,
         heartbeatTimeoutTicks: settings.heartbeatTimeoutTicks,
-        applied: restored.index,
+        applied: storage.view.snapshot().metadata.index,
         asyncStorageWrites: true,
         applyBeforeStored: settings.applyBeforeStored,
         disableProposalForwarding: true,
@@ -421,7 +413,7 @@ export class Replica implements RaftNode {
       { storage: storage.view, random, logger: this.#logger },
     );
     const loop = new CoreLoop({
-      clusterId: settings.clusterId,
+      settings,
       raft,
       storage,
       machine: this.#machine,
@@ -430,37 +422,23 @@ export class Replica implements RaftNode {
       clock,
       logger: this.#logger,
       observer,
-      thresholds: settings,
-      maxWaitingReads: settings.maxWaitingReads,
       network: this.#network,
       identity: { storageId, firstVoters, enrolledAt, knownPeers },
       isNew,
-      isAloneByDefault: settings.isAloneByDefault && this.#network !== undefined,
-      needsAll: settings.bootstrapQuorum === 'all',
       directory: directoryOf(settings),
-      isStrict: settings.strict === true,
       report: this.#report,
       random,
-      responseTimeoutTicks: settings.electionTimeoutTicks,
-      tickIntervalMs: settings.tickIntervalMs,
-      replacesSlowLeader: settings.replacesSlowLeader,
-      applyBeforeStored: settings.applyBeforeStored,
       isFull: () => this.#phase === 'full',
-      stallAfterTicks: stallElectionTimeouts * settings.electionTimeoutTicks,
-      trustAfterTicks: trustElectionTimeouts * settings.electionTimeoutTicks,
       refusal: () => this.#refusal(storage),
-      incarnation: random.bytes(8),
       onRemoved: (index) => this.#onRemoved(index),
-      maxLeaderWaitMs: settings.maxLeaderWaitMs,
-      waitsForOutcome: settings.waitsForOutcome,
-      restored,
       emit: (event) => this.#emit(event),
       onFailed: (error) => this.#fail(error),
     });
+    const { supervisor } = loop;
     const exchange = addressExchangeOf(this);
     exchange.foundsAlone = this.#settings.storage !== 'memory' && foundsAlone(this.#settings);
     exchange.wasLost = (id) => (knownPeers.marks.forgottenAt(id) ?? Number.POSITIVE_INFINITY) <= forcedAt;
-    exchange.wasRemoved = (id) => loop.wasRemoved(nodeId(id));
+    exchange.wasRemoved = (id) => supervisor.wasRemoved(nodeId(id));
     exchange.isLost = (id) =>
       exchange.wasLost(id) && (loop.applied <= forcedAt || !namesMember(loop.members, nodeId(id)));
     const files = new FileWatch({
@@ -475,12 +453,12 @@ export class Replica implements RaftNode {
       ? idleCommitSaver(raft, storage, settings.electionTimeoutTicks)
       : undefined;
     const stopTicker = startTicker(clock, settings.tickIntervalMs, () => {
-      loop.tick();
+      supervisor.tick();
       files.onTick();
       saveIdleCommit?.();
       exchange.onTick?.();
     });
-    const running = { raft, storage, loop, files, stopTicker };
+    const running = { raft, storage, loop, supervisor, files, stopTicker };
     return running;
   }
 
@@ -524,9 +502,9 @@ export class Replica implements RaftNode {
    * A node without its log cannot start again, so it stops acknowledging. Its memory may have the only copy of what it has
    * acknowledged, and programs exit on `failed`, so the state is saved first.
    */
-  async #rescueState({ loop, stopTicker }: Running, lost: RaftNodeError): Promise<void> {
+  async #rescueState({ loop, supervisor, stopTicker }: Running, lost: RaftNodeError): Promise<void> {
     if (this.#failure !== undefined) return;
-    loop.resign('its log is gone');
+    supervisor.resign('its log is gone');
     loop.end();
     stopTicker();
     await loop.idle();
@@ -551,7 +529,7 @@ export class Replica implements RaftNode {
     this.#failure = error;
     this.#report('error', 'the Raft node failed', { code: 'SB_RAFT_NODE_FAILED', err: error });
     // Has no effect if the loop itself has failed, because it then ignores all input.
-    running.loop.resign('its storage has failed');
+    running.supervisor.resign('its storage has failed');
     running.loop.end();
     running.stopTicker();
     this.#announceEnd();
@@ -567,18 +545,18 @@ export class Replica implements RaftNode {
       this.#emit({ type: 'leader', leader: withoutRole.leader, term });
   }
 
-  #endWaits({ loop }: Running, code: RaftNodeErrorCode, error: RaftNodeError): void {
-    loop.waiters.endAll(new RaftNodeError(code, error.message, { cause: error.cause, outcome: 'unknown' }));
+  #endWaits({ loop, supervisor }: Running, code: RaftNodeErrorCode, error: RaftNodeError): void {
+    supervisor.waiters.endAll(new RaftNodeError(code, error.message, { cause: error.cause, outcome: 'unknown' }));
     this.#proposals.endAll(code, error.message, error.cause);
     loop.reads.endAll(error);
-    loop.snapshots.refuse(error);
+    supervisor.snapshots.refuse(error);
   }
 
   #onFull(full: boolean): void {
     if (this.#phase !== 'running' && this.#phase !== 'full') return;
     this.#phase = full ? 'full' : 'running';
     this.#emit({ type: 'storageFull', full });
-    if (full) this.#running?.loop.resign('its disk is full');
+    if (full) this.#running?.supervisor.resign('its disk is full');
   }
 
   #emit(event: RaftNodeEvent): void {

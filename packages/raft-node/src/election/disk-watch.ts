@@ -1,17 +1,20 @@
 import type { Clock, Logger } from '@streambus/runtime';
 
-/** When a leader's disk counts as stalled. */
 export interface DiskWatchOptions {
-  /** An append that takes longer counts as a stall. */
-  readonly stallAfterTicks: number;
-  /** Time after a stall until the disk is trusted again, so that leadership does not flap. */
-  readonly trustAfterTicks: number;
+  readonly electionTimeoutTicks: number;
   readonly tickIntervalMs: number;
   readonly clock: Clock;
   readonly logger: Logger;
   /** A full disk is logged as that. */
   readonly isFull: () => boolean;
 }
+
+/** An append that takes more election timeouts than this is a stall, and a stalled leader steps down. */
+const stallTimeouts = 2;
+/** Election timeouts after a stall until the disk is trusted again, so that leadership does not flap. */
+const trustTimeouts = 3;
+/** A node stops applying ahead of a disk whose write takes this many election timeouts. */
+const hungTimeouts = 5;
 
 const warnAfterMs = 1000;
 const warnIntervalMs = 60_000;
@@ -42,8 +45,8 @@ export class DiskWatch {
   tick(): void {
     this.#ticks++;
     this.#warnIfSlow();
-    if (this.waitTicks <= this.#options.stallAfterTicks) return;
-    this.#stalledUntil = this.#ticks + this.#options.trustAfterTicks;
+    if (this.waitTicks <= stallTimeouts * this.#options.electionTimeoutTicks) return;
+    this.#stalledUntil = this.#ticks + trustTimeouts * this.#options.electionTimeoutTicks;
   }
 
   /** An append has begun. */
@@ -76,6 +79,11 @@ export class DiskWatch {
   /** Whether an append is in progress. */
   get isWriting(): boolean {
     return this.#pendingSince.length > 0;
+  }
+
+  /** False while the disk is full or hangs. */
+  get isWorking(): boolean {
+    return !this.#options.isFull() && this.waitTicks < hungTimeouts * this.#options.electionTimeoutTicks;
   }
 
   /** Whether the disk is stalled, or was until recently. */

@@ -4,7 +4,7 @@ import { changeEntry, ScriptedNode, startFollower, startLeader } from '../../tes
 import { logWrite } from '../../test/fixtures/stepped-storage.ts';
 import { entries, members, showError, watch } from '../../test/fixtures/values.ts';
 import type { MembershipChange } from '../api/membership.ts';
-import { LeaderAppender } from '../proposals/leader-appender.ts';
+import { refuseChange } from '../proposals/change-rules.ts';
 import { chooseHeir, misnamedChange, toConfChange } from './membership-changes.ts';
 
 /** Reads changes such as `promote 4, remove 2`. */
@@ -228,14 +228,9 @@ describe('a membership change', () => {
     ['update 5 a:1', [2, 3], 5, 5, 'CHANGE_INVALID rejected'],
   ])('%s, with %j connected and learner 4 at %i of %i, is %s', (text, connected, match, commit, expected) => {
     const progress = new Map([1, 2, 3, 4].map((id) => [id, { match, learner: id === 4 }]));
-    let proposed = 0;
     const status = () => ({ progress, hardState: { commit }, confState: members([1, 2, 3], [4]) });
-    const raft = { id: 1, role: 'leader', lastIndex: commit, status, proposeConfChange: () => proposed++ };
-    const result = new LeaderAppender(
-      raft as unknown as Raft,
-      (id) => connected.includes(id),
-      () => undefined,
-    ).change(toConfChange(changes(text)));
-    expect(proposed === 1 ? 'appended' : showError(result)).toBe(expected);
+    const followers = { isConnected: (id: number) => connected.includes(id), problemOf: () => undefined };
+    const result = refuseChange(toConfChange(changes(text)), { id: 1, status } as unknown as Raft, followers);
+    expect(result === undefined ? 'appended' : showError(result)).toBe(expected);
   });
 });

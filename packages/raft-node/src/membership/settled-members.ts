@@ -1,7 +1,6 @@
 import type { ConfState, LogIndex, NodeId, SnapshotMetadata, Term } from '@streambus/raft';
 import { RaftNodeError } from '../errors/errors.ts';
-import type { SettleMessage } from '../messages/forward-message.ts';
-import type { Appended } from '../proposals/leader-appender.ts';
+import type { Appended, SettleMessage } from '../messages/forward-message.ts';
 import type { ConditionWaiters } from './condition-waiters.ts';
 
 export interface SettledMembersDependencies {

@@ -1,4 +1,4 @@
-import { type ConfChangeV2, type LogIndex, logIndex, type NodeId, nodeId } from '@streambus/raft';
+import { type ConfChangeV2, type LogIndex, logIndex, type NodeId, nodeId, type Term } from '@streambus/raft';
 import { joinBytes, uvarintBytes, writeUvarint } from '@streambus/runtime';
 import type { Slab } from '../bytes/slab.ts';
 import { VarintReader } from '../bytes/varint.ts';
@@ -10,6 +10,12 @@ import { FieldReader, FieldWriter } from '../wire/protobuf.ts';
 export interface CheckedChange extends ConfChangeV2 {
   readonly members?: readonly NodeId[];
   readonly nonVoters?: readonly NodeId[];
+}
+
+/** The entries that proposals have become in the leader's log. */
+export interface Appended {
+  readonly firstIndex: LogIndex;
+  readonly term: Term;
 }
 
 /**

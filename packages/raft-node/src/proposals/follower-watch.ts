@@ -1,4 +1,5 @@
 import type { LogIndex, NodeId, Raft } from '@streambus/raft';
+import type { PeerNetwork } from '../peers/peer-network.ts';
 
 interface Follower {
   match: LogIndex;
@@ -10,11 +11,14 @@ interface Follower {
 /** Tells a leader which followers a majority cannot rely on. A connection outlasts a frozen process and a hung disk. */
 export class FollowerWatch {
   readonly #raft: Raft;
+  readonly #network: PeerNetwork | undefined;
   readonly #timeoutTicks: number;
   readonly #followers = new Map<NodeId, Follower>();
+  #ticksOfLeader = 0;
 
-  constructor(raft: Raft, electionTimeoutTicks: number) {
+  constructor(raft: Raft, network: PeerNetwork | undefined, electionTimeoutTicks: number) {
     this.#raft = raft;
+    this.#network = network;
     this.#timeoutTicks = electionTimeoutTicks;
   }
 
@@ -24,10 +28,12 @@ export class FollowerWatch {
   }
 
   onLeaderChange(): void {
+    this.#ticksOfLeader = 0;
     this.#followers.clear();
   }
 
   onTick(): void {
+    this.#ticksOfLeader++;
     if (this.#raft.role !== 'leader') return;
     const { progress, hardState } = this.#raft.status();
     for (const id of this.#followers.keys()) if (!progress.has(id)) this.#followers.delete(id);
@@ -38,6 +44,17 @@ export class FollowerWatch {
       follower.stuckTicks = match === follower.match && match < hardState.commit ? follower.stuckTicks + 1 : 0;
       follower.match = match;
     }
+  }
+
+  /** Whether the leader is new, and a connected follower has yet to acknowledge an entry. */
+  get areAwaited(): boolean {
+    if (this.#ticksOfLeader >= this.#timeoutTicks - 1) return false;
+    return [...this.#raft.status().progress].some(([id, { match }]) => match === 0 && this.#network?.isConnected(id));
+  }
+
+  /** Whether that node and this one have accepted each other, or will once it is a member. */
+  isConnected(id: NodeId): boolean {
+    return this.#network !== undefined && (this.#network.isConnected(id) || this.#network.waitsToJoin(id));
   }
 
   /** @returns the predicate of a sentence; undefined if nothing is known against the follower */

@@ -122,6 +122,7 @@ export class PendingProposals {
   #resume(key: string, signal: AbortSignal | undefined): Promise<ProposalResponse> | undefined {
     const proposal = this.#aborted.get(key);
     if (proposal === undefined || signal?.aborted) return undefined;
+    assert(proposal.settled, 'a retry takes over a waiting attempt');
     this.#aborted.delete(key);
     return new Promise((resolve, reject) => {
       proposal.settled = false;
@@ -194,6 +195,7 @@ export class PendingProposals {
   /** The proposal has become this entry of the leader's log. */
   place(proposal: PendingProposal, index: LogIndex, term: Term): void {
     if (!this.#unplaced.delete(proposal)) return;
+    assert(proposal.term === undefined, 'a proposal is placed twice');
     proposal.term = term;
     const unclaimed = this.#unclaimed.get(index);
     this.#forgetUnclaimed();

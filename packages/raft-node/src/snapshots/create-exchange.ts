@@ -5,23 +5,24 @@ import type { ExchangeDependencies } from './exchange-parts.ts';
 import { SnapshotExchange } from './snapshot-exchange.ts';
 import { pieceBytes } from './transfer-limits.ts';
 
-export interface ExchangeNode extends Pick<ExchangeDependencies, 'clock' | 'random' | 'logger' | 'observer' | 'emit'> {
+export interface ExchangeNode
+  extends Pick<
+    ExchangeDependencies,
+    'clock' | 'random' | 'logger' | 'observer' | 'emit' | 'self' | 'enter' | 'electionTimeoutTicks'
+  > {
   readonly raft: Raft;
   readonly storage: ReplicaStorage;
   readonly network: PeerNetwork | undefined;
-  readonly responseTimeoutTicks: number;
 }
 
 export function createExchange(
-  { raft, storage, network, responseTimeoutTicks, ...node }: ExchangeNode,
-  entrance: Pick<ExchangeDependencies, 'enter' | 'step' | 'onUnusable'>,
+  { raft, storage, network, ...node }: ExchangeNode,
+  entrance: Pick<ExchangeDependencies, 'step' | 'onUnusable'>,
 ): SnapshotExchange {
   return new SnapshotExchange({
     ...node,
     ...entrance,
-    self: raft.id,
     snapshots: storage.snapshots,
-    electionTimeoutTicks: responseTimeoutTicks,
     pieceBytes: Math.min(pieceBytes, network?.maxPayloadBytes ?? pieceBytes),
     send: (to, bytes) => network?.sendSnapshot(to, bytes) ?? 'unknown-peer',
     term: () => raft.term,

@@ -15,13 +15,13 @@ import type { SessionedSnapshot } from '../sessions/sessioned-state-machine.ts';
 import type { LogKeep, ReplicaStorage } from '../storage/replica-storage.ts';
 
 /** When a snapshot is taken. */
-export interface SnapshotThresholds {
+interface SnapshotThresholds {
   readonly snapshotAfterEntries: number;
   readonly snapshotAfterBytes: number;
   readonly maxLogBytes: number;
 }
 
-export interface CapturedSnapshot {
+interface CapturedSnapshot {
   readonly metadata: SnapshotMetadata;
   readonly snapshot: SessionedSnapshot;
 }

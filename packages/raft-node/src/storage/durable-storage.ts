@@ -5,6 +5,7 @@ import {
   type HardState,
   type LogIndex,
   type MemoryStorage,
+  noNode,
   type SnapshotMetadata,
 } from '@streambus/raft';
 import {
@@ -144,6 +145,7 @@ export class DurableStorage implements ReplicaStorage {
   append({ entries, hardState = this.#hardState, snapshot }: StorageBatch, onDurable: () => void): void {
     const { term, vote } = this.#hardState;
     assert(hardState.term >= term, 'the stored term decreases');
+    assert(hardState.term > term || vote === noNode || hardState.vote === vote, 'a vote changes within its term');
     const installation = snapshot && this.#stage(snapshot);
     this.#hardState = hardState;
     this.view.setHardState(hardState);
@@ -231,6 +233,7 @@ export class DurableStorage implements ReplicaStorage {
   onAdvanced(): void {
     const record = this.#inFlight;
     if (this.#ended || record === undefined || this.#parts.log.durableEndOffset <= record.offset) return;
+    assert(this.#parts.log.endOffset === record.offset + 1, 'the log has an unknown record');
     this.#inFlight = undefined;
     this.#durableIndex = record.lastIndex;
     if (record.resetsLog) this.#resetTo(record.offset);
@@ -313,6 +316,7 @@ export class DurableStorage implements ReplicaStorage {
   }
 
   async #putInPlace(installation: Installation): Promise<void> {
+    assert(this.#inFlight === undefined, 'a snapshot overtakes a record');
     try {
       await installation.staged.install();
       installation.inPlace = true;
