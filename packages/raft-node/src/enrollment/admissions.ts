@@ -1,5 +1,5 @@
 import { namesMember, nodeId } from '@streambus/raft';
-import { type Clock, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { assert, type Clock, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
 import type { Admission } from '../storage/identity.ts';
 import { type EnrollRequest, type EnrollResponse, wait } from './messages.ts';
@@ -32,11 +32,14 @@ export class Admissions {
   respond(request: EnrollRequest): EnrollResponse {
     const { node, clock, absenceMs } = this.#parts;
     const { from, run, isVacant } = request;
+    assert(!this.#ended.signal.aborted, 'admissions outlast their term');
     const isMember = namesMember(node.status().members, nodeId(from));
     const known = this.#applications.get(from);
     if (known?.state === 'admitted' && known.run === run && isMember) {
       return { type: 'admitted', ...known.admission };
     }
+    // The sender says this only once, so it counts during another admission too.
+    if (!isVacant && known?.state === 'waiting') this.#applications.delete(from);
     if (this.#admitting !== undefined) return wait(`it is adding node ${this.#admitting}`);
     const nowMs = clock.monotonicMs();
     // Otherwise two processes with one id would discard each other's admissions for ever.
@@ -68,6 +71,7 @@ export class Admissions {
   ): Promise<void> {
     const { from, run } = request;
     const isAbsent = (): boolean => this.#applications.get(from) === application;
+    assert(this.#admitting === undefined, 'two nodes are admitted at once');
     this.#admitting = from;
     try {
       const admission = await this.#admit(request, isAbsent, mayReplace);
@@ -89,7 +93,8 @@ export class Admissions {
     const { node, logger } = this.#parts;
     const { signal } = this.#ended;
     await node.readBarrier({ signal });
-    const { members, term } = node.status();
+    const { nodeId: self, members, term, applied } = node.status();
+    assert(id !== self, 'a leader replaces itself');
     if (namesMember(members, nodeId(id))) {
       if (!mayReplace || !isAbsent()) return undefined;
       // A learner is removed too, because that discards what the leader believes it has stored.
@@ -105,6 +110,7 @@ export class Admissions {
     } finally {
       unsubscribe();
     }
+    assert(index === undefined || index > applied, 'an admission reuses an earlier entry');
     return index === undefined ? undefined : { index, term };
   }
 }

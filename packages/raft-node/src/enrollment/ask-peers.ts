@@ -1,9 +1,9 @@
-import { delay, randomUuid } from '@streambus/runtime';
+import { delay, randomUuid, toError } from '@streambus/runtime';
 import { ask, TransportError } from '@streambus/transport';
 import { parseAddress } from '../peers/parse-address.ts';
 import type { Admission } from '../storage/identity.ts';
-import { decide } from './decide.ts';
-import { decodeResponse, type EnrollRequest, type EnrollResponse, encode, wait } from './messages.ts';
+import { decide, isVacantFor, type Outcome, type Round } from './decide.ts';
+import { decodeResponse, type EnrollRequest, encode } from './messages.ts';
 import { certificateNamesOf, type EnrollmentDependencies, type EnrollmentSettings } from './settings.ts';
 
 const minBackoffMs = 50;
@@ -31,13 +31,15 @@ export async function askPeers(
   const { clusterId, nodeId: from, peers, members } = settings;
   const configured = Object.entries(peers).map(([id, at]) => [Number(id), at] as const);
   const run = randomUuid(dependencies.random);
-  let previous: readonly EnrollResponse[] = [];
+  let previous: Round = new Map();
   for (let backoffMs = minBackoffMs; ; backoffMs = Math.min(2 * backoffMs, maxBackoffMs)) {
-    const leaders = previous.flatMap((each) => (each.type === 'redirect' ? [[each.id, each.address] as const] : []));
+    const leaders = [...previous.values()].flatMap((each) =>
+      each.type === 'redirect' ? [[each.id, each.address] as const] : [],
+    );
     const contacts = new Map([...configured, ...leaders]);
     contacts.delete(from);
-    const isVacant = previous.length > 0 && previous.every(({ type }) => type !== 'occupied');
     const round = Array.from(contacts, async ([to, at]) => {
+      const isVacant = isVacantFor(to, previous);
       const request: EnrollRequest = { type: 'enroll', clusterId, from, to, address, run, isVacant };
       return [to, await askPeer(settings, dependencies, { at, request, signal })] as const;
     });
@@ -45,7 +47,7 @@ export async function askPeers(
     const decision = decide(members, responses);
     if ('start' in decision) return decision.start;
     onProblem(decision.problem);
-    previous = [...responses.values()];
+    previous = responses;
     await delay(dependencies.clock, backoffMs, signal);
   }
 }
@@ -54,12 +56,19 @@ async function askPeer(
   { tls, plaintext, electionTimeoutTicks, tickIntervalMs }: EnrollmentSettings,
   dependencies: EnrollmentDependencies,
   { at, request, signal }: { readonly at: string; readonly request: EnrollRequest; readonly signal: AbortSignal },
-): Promise<EnrollResponse> {
+): Promise<Outcome> {
   const timeoutMs = Math.max(minTimeoutMs, electionTimeoutTicks * tickIntervalMs);
+  let certificateNames: readonly string[];
+  try {
+    certificateNames = tls === undefined ? [] : certificateNamesOf(tls, request.to);
+  } catch (thrown) {
+    // As in a handshake, the callback may throw for a node that it does not know, such as the leader of a redirect.
+    return { type: 'failed', reason: `tls.certificateName failed: ${toError(thrown).message}` };
+  }
   const security = tls && {
     credentials: tls.credentials,
     use: tls.use ?? 'required',
-    certificateNames: certificateNamesOf(tls, request.to),
+    certificateNames,
   };
   const options = { address: parseAddress(at), question: encode(request), timeoutMs, plaintext, signal, ...security };
   try {
@@ -67,6 +76,6 @@ async function askPeer(
   } catch (thrown) {
     if (!(thrown instanceof TransportError)) throw thrown;
     const lacksOption = thrown.message.includes('accepts no one-off requests');
-    return wait(lacksOption ? "it does not run with whenEmpty 'enroll'" : thrown.message);
+    return { type: 'failed', reason: lacksOption ? "it does not run with whenEmpty 'enroll'" : thrown.message };
   }
 }

@@ -1,5 +1,12 @@
+import { assert } from '@streambus/runtime';
 import type { Admission } from '../storage/identity.ts';
 import type { EnrollResponse } from './messages.ts';
+
+/** After `failed`, it is unknown whether the peer has received the request. */
+export type Outcome = EnrollResponse | { readonly type: 'failed'; readonly reason: string };
+
+/** The outcome of one request to each peer, by id. */
+export type Round = ReadonlyMap<number, Outcome>;
 
 export type Decision =
   | { readonly start: Admission | 'bootstrap' }
@@ -12,7 +19,9 @@ export type Decision =
  * @param voters - the ids in its `peers`
  * @param responses - of every other node in `peers`, and of the leaders that they have named
  */
-export function decide(voters: readonly number[], responses: ReadonlyMap<number, EnrollResponse>): Decision {
+export function decide(voters: readonly number[], responses: Round): Decision {
+  assert(voters.length > 1, 'a node enrolls without peers');
+  assert(voters.filter((id) => !responses.has(id)).length === 1, 'not exactly the other voters were asked');
   const problems: string[] = [];
   for (const [id, response] of responses) {
     if (response.type === 'admitted') return { start: { index: response.index, term: response.term } };
@@ -22,7 +31,16 @@ export function decide(voters: readonly number[], responses: ReadonlyMap<number,
   return problems.length === 0 ? { start: 'bootstrap' } : { problem: problems.join('; ') };
 }
 
-function problemOf(response: Exclude<EnrollResponse, Admission>, voters: readonly number[]): string | undefined {
+/**
+ * A leader measures a member's absence from the last request that was not vacant. If it has missed a round, it may have
+ * missed such a request, so it gets another. Otherwise a short restart of the member would look like a long absence.
+ */
+export function isVacantFor(peer: number, previous: Round): boolean {
+  const hasResponded = (previous.get(peer)?.type ?? 'failed') !== 'failed';
+  return hasResponded && [...previous.values()].every(({ type }) => type !== 'occupied');
+}
+
+function problemOf(response: Exclude<Outcome, Admission>, voters: readonly number[]): string | undefined {
   switch (response.type) {
     case 'new': {
       const isSame = response.voters.length === voters.length && voters.every((id) => response.voters.includes(id));
@@ -33,6 +51,7 @@ function problemOf(response: Exclude<EnrollResponse, Admission>, voters: readonl
     case 'redirect':
       return `it follows node ${response.id}`;
     case 'wait':
+    case 'failed':
       return response.reason;
   }
 }

@@ -1,4 +1,5 @@
 import {
+  assert,
   type Deferred,
   defer,
   delay,
@@ -48,6 +49,7 @@ export class Enrollment implements StartGate {
   readonly #waiters = new Set<Deferred<void>>();
   #waiting: { readonly proposals: PendingProposals; readonly stopTicker: StopTicker } | undefined;
   #storage: OpenedStorage | 'empty' | undefined;
+  #admission: Admission | undefined;
   #responder: Responder | undefined;
   #problem = 'no peer has responded yet';
 
@@ -83,6 +85,7 @@ export class Enrollment implements StartGate {
     const { clock, disk, logger } = this.#dependencies;
     const { tickIntervalMs, maxLeaderWaitMs } = this.#settings;
     const { signal } = this.#stopped;
+    assert(this.#storage === undefined, 'a node with an identity enrolls');
     const refuseOverdue = (): void => proposals.refuseWaiting(maxLeaderWaitMs, () => this.refusal());
     this.#waiting = { proposals, stopTicker: startTicker(clock, tickIntervalMs, refuseOverdue) };
     this.#storage = 'empty';
@@ -95,12 +98,20 @@ export class Enrollment implements StartGate {
       logger.info({ voters: this.#settings.members }, 'all peers are new, so this node founds the cluster with them');
     } else {
       this.#storage = undefined;
+      this.#admission = start;
       await replaceFile(disk, this.#markerPath, new Uint8Array(0));
     }
     return start;
   }
 
   onOpened(opened: OpenedStorage): void {
+    if (this.#admission !== undefined) {
+      const { index, term } = this.#admission;
+      const { view } = opened.storage;
+      assert(opened.enrolledAt === index, 'the identity lacks its admission');
+      assert(opened.firstVoters.length === 0 && view.lastIndex() === 0, 'an admitted node founds a cluster');
+      assert(view.initialState().hardState.term === term, "an admitted node does not begin in its leader's term");
+    }
     this.#storage = opened;
     this.#waiting?.stopTicker();
     this.#waiting = undefined;

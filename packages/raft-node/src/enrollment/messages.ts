@@ -13,7 +13,7 @@ export interface EnrollRequest {
   readonly address: string;
   /** Random for each run of the sender, so that an admission reaches only one directory. */
   readonly run: string;
-  /** In the previous round, no peer was connected to a node with the sender's id. */
+  /** In the previous round, the receiver responded, and no peer was connected to a node with the sender's id. */
   readonly isVacant: boolean;
 }
 

@@ -184,6 +184,8 @@ async function becomeNew(
   if (used) throw wiped(directory, 'has a log and no identity file');
   const start = enroll === undefined ? whenEmpty : await enroll();
   const admission = typeof start === 'object' ? start : undefined;
+  // A run that ended before it wrote the identity has left a record, whose term may precede this admission.
+  if (admission !== undefined && log.endOffset > 0) await log.truncateSuffix(0);
   if (log.endOffset === 0) {
     // A leader of an earlier term may still count this id as a voter, and must get no acknowledgement.
     const hardState = { ...emptyHardState, term: term(admission?.term ?? 0) };

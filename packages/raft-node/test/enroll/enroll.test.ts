@@ -165,6 +165,39 @@ describe('joining', () => {
     expect(statusOf(world, 1).lastIndex).toBe(lastIndex);
   });
 
+  it('begins in the term of its latest admission, after it failed to store an earlier one', async () => {
+    await using world = await found([1, 2]);
+    world.beforeOperation = (id, { kind, path }) => {
+      if (id === 3 && kind === 'rename' && path.includes('identity')) throw new DiskError('DISK_IO', 'broken');
+    };
+    await expect(until(world, (await start(world, 3)).readBarrier())).rejects.toThrow('broken');
+    await world.crash(3);
+    world.beforeOperation = () => {};
+    await until(world, world.process(1).node.transferLeadership(2));
+    const node = await start(world, 3);
+    const first = await until(
+      world,
+      node.waitFor(({ phase }) => phase === 'running'),
+    );
+    expect(first).toMatchObject({ lastIndex: 0, term: statusOf(world, 2).term });
+    await world.crash(3);
+    await untilVoter(world, await start(world, 3));
+  });
+
+  it('does not count the time in which it was cut off as the absence of a running node', async () => {
+    await using world = await found();
+    const isLeaderAndThree = (one: number, other: number) => one + other === 4;
+    world.cut(isLeaderAndThree);
+    const { lastIndex } = statusOf(world, 1);
+    const twin = await start(world, 9, { nodeId: 3, peers: { ...peersOf(1, 2), 3: addressAt(7009) } });
+    await world.clock.advance(1000);
+    world.cut((one, other) => one === 9 || isLeaderAndThree(one, other));
+    await world.clock.advance(4000);
+    world.cut(isLeaderAndThree);
+    await world.clock.advance(4000);
+    expect([statusOf(world, 1).lastIndex, twin.status().phase]).toEqual([lastIndex, 'starting']);
+  });
+
   it('waits for a leader that has the option', async () => {
     await using world = await found([1, 2], () => ({ whenEmpty: 'bootstrap' }));
     const node = await start(world, 3);
@@ -184,10 +217,16 @@ describe('authentication', () => {
     tls: { ...certified(names[3] ?? 3).tls, certificateName: (id: number) => `node-${names[id] ?? id}` },
   });
 
+  const certificateName = (id: number): string => {
+    if (id === 1) throw new Error('unknown id');
+    return `node-${id}`;
+  };
+
   const refused: [string, Partial<NodeOptions>][] = [
     ['it has another clusterId', { ...certified(3), clusterId: 'other' }],
     ['it requires a certificate with the name node-3', named({ 3: 8 })],
     ["needs a certificate with the name 'node-8'", named({ 1: 8 })],
+    ['tls.certificateName failed: unknown id', { tls: { ...certified(3).tls, certificateName }, peers: peersOf(2, 3) }],
     ['its admitsUnknown refuses node 4', { ...certified(4), nodeId: 4, peers: peersOf(1, 4) }],
   ];
 
