@@ -6,7 +6,9 @@ import type { Bench } from './measure.ts';
 
 /** The command that switches the mode also takes the brokers' time. */
 const settleMs = 1000;
-const windowMs = 10_000;
+/** A multiple of the interval of probes. */
+const sampleMs = 800;
+const samples = 21;
 
 /**
  * Measures what the detection of slow brokers costs a healthy cluster. The machine's speed varies by more than that
@@ -27,10 +29,18 @@ async function compare(acting: Bench, off: Bench): Promise<number> {
   await Promise.all([setMode(acting, 'act'), setMode(off, 'off')]);
   await sleep(settleMs, undefined, { signal });
   const [takeActingMs, takeOffMs] = [watchBrokers(acting), watchBrokers(off)];
-  await sleep(windowMs, undefined, { signal });
-  const [actingMs, offMs] = [takeActingMs(), takeOffMs()];
-  console.log(`CPU ms of the brokers: ${actingMs.toFixed()} with act, ${offMs.toFixed()} with off`);
-  return actingMs / offMs;
+  const ratios: number[] = [];
+  const totalMs = { act: 0, off: 0 };
+  for (let sample = 0; sample < samples; sample++) {
+    await sleep(sampleMs, undefined, { signal });
+    const [actingMs, offMs] = [takeActingMs(), takeOffMs()];
+    ratios.push(actingMs / offMs);
+    totalMs.act += actingMs;
+    totalMs.off += offMs;
+  }
+  console.log(`CPU ms of the brokers: ${totalMs.act.toFixed()} with act, ${totalMs.off.toFixed()} with off`);
+  // V8 compiles in bursts, which add up to a third to a total.
+  return quantile(ratios, 0.5);
 }
 
 async function setMode({ cluster }: Bench, mode: 'act' | 'off'): Promise<void> {
