@@ -6,7 +6,7 @@ export const instances = defineTable<{ untilMs: number }>({ name: 'instances', e
 const prefixOf = (service: string): string => `${encodeURIComponent(service)}/`;
 
 /** Registers an instance for 15 seconds. Repeat it every 5 seconds, also after an error. */
-export function register(tx: Transaction, service: string, address: string, nowMs = Date.now()): void {
+export function register(tx: Transaction, service: string, address: string, nowMs: number): void {
   tx.set(instances, prefixOf(service) + address, { untilMs: nowMs + 15_000 });
 }
 
