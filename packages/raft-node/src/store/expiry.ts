@@ -53,6 +53,7 @@ class Sweeper {
   readonly #dependencies: ExpiryDependencies;
   readonly #signal: AbortSignal;
   readonly #cutoff: ExpiryCutoff;
+  readonly #sweeps = new Map<IndexedTable, AsyncIterator<void>>();
 
   constructor(dependencies: ExpiryDependencies, signal: AbortSignal) {
     const { expiryGraceMs = defaultGraceMs, electionTimeoutTicks, tickIntervalMs } = dependencies.settings;
@@ -62,19 +63,31 @@ class Sweeper {
     this.#cutoff = new ExpiryCutoff(dependencies.clock, expiryGraceMs, outageMs);
   }
 
+  /** The tables take turns with one batch each, so a long sweep neither delays the others nor shares a turn with them. */
   async run(): Promise<never> {
-    const { node, indexer, clock } = this.#dependencies;
+    const { clock } = this.#dependencies;
     for (;;) {
-      await delay(clock, sweepIntervalMs, this.#signal);
-      // A full disk refuses renewals, so that time counts as an outage.
-      if (node.status().phase === 'full') continue;
-      for (const table of indexer.tables.values()) {
-        if (table.definition.expiry !== undefined) await this.#sweep(table, table.definition.expiry);
+      if (this.#sweeps.size === 0) await delay(clock, sweepIntervalMs, this.#signal);
+      this.#beginSweeps();
+      const untilMs = clock.monotonicMs() + sweepIntervalMs;
+      while (this.#sweeps.size > 0 && clock.monotonicMs() < untilMs) {
+        for (const [table, sweep] of this.#sweeps) if ((await sweep.next()).done) this.#sweeps.delete(table);
       }
     }
   }
 
-  async #sweep(table: IndexedTable, expiry: TableIndex): Promise<void> {
+  #beginSweeps(): void {
+    const { node, indexer } = this.#dependencies;
+    // A full disk refuses renewals, so that time counts as an outage.
+    if (node.status().phase === 'full') return;
+    for (const table of indexer.tables.values()) {
+      const { expiry } = table.definition;
+      if (expiry !== undefined && !this.#sweeps.has(table)) this.#sweeps.set(table, this.#sweep(table, expiry));
+    }
+  }
+
+  /** Deletes the rows that are due at its first step, one batch in each step. */
+  async *#sweep(table: IndexedTable, expiry: TableIndex): AsyncGenerator<void, void, void> {
     const { node, indexer, transactor, clock } = this.#dependencies;
     const wait = { signal: this.#signal };
     await indexer.catchUp();
@@ -104,6 +117,7 @@ class Sweeper {
       }
       this.#cutoff.advance();
       await nextTurn(clock);
+      yield;
     }
     // A function such as `() => Date.now() + 1000` finds a row due in the index, and never in the transaction.
     const [first = ''] = entries.scan(due).next().value ?? [];

@@ -39,7 +39,7 @@ export function encodeValue(value: IndexValue): string {
 
 /** The common beginning of the entries of all strings that have this prefix. */
 export function encodePrefix(prefix: string): string {
-  return `s${prefix.replaceAll('\0', '\0\x01')}`;
+  return `s${prefix.includes('\0') ? prefix.replaceAll('\0', '\0\x01') : prefix}`;
 }
 
 export function keyOfEntry(entry: string): string {

@@ -2,7 +2,6 @@ import { checkArgument, is, isObject, type Rule, sortedMapRange } from '@streamb
 import type { IndexRange, ListOptions, LookupOptions, Row } from './api.ts';
 import { checkOptions } from './call-options.ts';
 import { lookupMarker } from './condition.ts';
-import { union } from './entry-sorter.ts';
 import {
   type EntryRange,
   encodePrefix,
@@ -137,4 +136,21 @@ function* partsOf({ prefix, from, after, before }: IndexRange): Generator<EntryR
   if (from !== undefined) yield { from: encodeValue(from) };
   if (after !== undefined) yield { from: startingWith(encodeValue(after)).before };
   if (before !== undefined) yield { before: encodeValue(before) };
+}
+
+/** Merges two sorted sequences of entries. An entry that is in both appears once. */
+function* union<Item extends readonly [entry: string, value: unknown]>(
+  one: Iterable<Item>,
+  other: Iterable<Item>,
+  reverse: boolean,
+): Iterable<Item> {
+  const rest = one[Symbol.iterator]();
+  let next = rest.next();
+  for (const item of other) {
+    for (; !next.done && (reverse ? next.value[0] >= item[0] : next.value[0] <= item[0]); next = rest.next()) {
+      if (next.value[0] !== item[0]) yield next.value;
+    }
+    yield item;
+  }
+  for (; !next.done; next = rest.next()) yield next.value;
 }

@@ -10,21 +10,28 @@ export type PageRow = readonly [key: string, value: string];
 const maxPageRows = 32;
 const maxPageLength = 2048;
 
-export function rowsOfPage(page: Page): PageRow[] {
+/** The rows from `from`, inclusive, to `before`, exclusive. */
+export function rowsOfPage(page: Page, from = '', before?: string): PageRow[] {
   const rows: PageRow[] = [];
-  for (const cursor = new Cursor(page); cursor.next(); ) rows.push([cursor.key, cursor.value]);
+  const cursor = new Cursor(page);
+  for (cursor.seek(from); cursor.start < page.length; cursor.next()) {
+    if (before !== undefined && cursor.compareTo(before) >= 0) break;
+    rows.push([cursor.key, cursor.value]);
+  }
   return rows;
 }
 
 export function valueInPage(page: Page, key: string): string | undefined {
   const cursor = new Cursor(page);
-  return cursor.seek(key) ? cursor.value : undefined;
+  return cursor.find(key) ? cursor.value : undefined;
 }
 
 /** @param value - undefined deletes the row */
 export function pageWith(page: Page, key: string, value: string | undefined): Page {
   const cursor = new Cursor(page);
-  const end = cursor.seek(key) ? cursor.end : cursor.start;
+  const isPresent = cursor.find(key);
+  if (!isPresent) cursor.seek(key);
+  const end = isPresent ? cursor.end : cursor.start;
   // Unlike `+`, `join` copies, so the result does not keep the old page alive.
   return [page.slice(0, cursor.start), value === undefined ? '' : encodeRow([key, value]), page.slice(end)].join('');
 }
@@ -103,13 +110,21 @@ class Cursor {
     return true;
   }
 
-  /** Moves to the first row that is not below the key. @returns whether it has that key */
-  seek(key: string): boolean {
-    while (this.next()) {
-      const order = this.#compareTo(key);
-      if (order >= 0) return order === 0;
+  /** Moves to the row with this key. Neighbors share long prefixes, so the last character rules out most of them. */
+  find(key: string): boolean {
+    const { length } = key;
+    const last = key.charCodeAt(length - 1);
+    for (this.end = 0; this.next(); ) {
+      if (this.#keyEnd - this.#keyStart !== length) continue;
+      if (length === 0 || (this.#page.charCodeAt(this.#keyEnd - 1) === last && this.compareTo(key) === 0)) return true;
     }
     return false;
+  }
+
+  /** Moves to the first row that is not below the key. */
+  seek(key: string): void {
+    this.end = 0;
+    while (this.next() && this.compareTo(key) < 0);
   }
 
   /** Moves `end` over a length and its content. @returns the position of the content */
@@ -124,7 +139,8 @@ class Cursor {
     return position;
   }
 
-  #compareTo(key: string): number {
+  /** Negative if the current row is below the key. */
+  compareTo(key: string): number {
     const length = this.#keyEnd - this.#keyStart;
     for (let at = 0; at < length && at < key.length; at++) {
       const difference = this.#page.charCodeAt(this.#keyStart + at) - key.charCodeAt(at);

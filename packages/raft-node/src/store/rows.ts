@@ -1,4 +1,5 @@
 import { emptySortedMap, type SortedMap, type SortedRange } from '@streambus/runtime';
+import type { PageRow } from './page.ts';
 import { TableRows } from './table-rows.ts';
 
 /** The bytes of a value as a Latin-1 string. Unlike a Uint8Array, it is immutable and has no buffer outside the heap. */
@@ -46,13 +47,36 @@ export function rowsOf(tables: Tables): Rows {
   };
 }
 
+/** Fewer would leave small pages behind. */
+const minAppendedRows = 16;
+
 export function withWrites(tables: Tables, writes: readonly Write[]): Tables {
+  const appended = writes.length < minAppendedRows ? undefined : tryAppend(tables, writes);
+  if (appended !== undefined) return appended;
   let result = tables;
   for (const { table, key, value } of writes) {
     const rows = (result.get(table) ?? TableRows.empty).with(key, value);
     result = rows.isEmpty ? result.delete(table) : result.set(table, rows);
   }
   return result;
+}
+
+/**
+ * An import in key order builds each page once, instead of copying it for each row.
+ *
+ * @returns undefined unless the writes set ascending keys above all those of one table
+ */
+function tryAppend(tables: Tables, writes: readonly Write[]): Tables | undefined {
+  const name = writes[0]?.table ?? '';
+  const rows = tables.get(name) ?? TableRows.empty;
+  const added: PageRow[] = [];
+  let [last] = rows.scan({ reverse: true });
+  for (const { table, key, value } of writes) {
+    if (table !== name || value === undefined || (last !== undefined && key <= last[0])) return undefined;
+    last = [key, value];
+    added.push(last);
+  }
+  return tables.set(name, rows.withAppended(added));
 }
 
 export function isInRange({ table, key }: RowKey, range: KeyRange): boolean {

@@ -40,7 +40,8 @@ export class TableIndex {
     try {
       const value = this.#select.call(undefined, row);
       if (value === undefined || value === null) return undefined;
-      return encodeValue(checkResult('the function', value, this.#rule) as IndexValue) + key;
+      // Unlike `+`, `join` returns a flat string, which V8 compares faster.
+      return [encodeValue(checkResult('the function', value, this.#rule) as IndexValue), key].join('');
     } catch (cause) {
       const message = `${this.title} fails for key ${JSON.stringify(key)}: ${toError(cause).message}`;
       throw new RaftNodeError('RAFT_NODE_VALUE_INVALID', message, { cause });

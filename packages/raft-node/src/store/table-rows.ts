@@ -44,7 +44,8 @@ export class TableRows {
     const count = this.count + (value === undefined ? -1 : Number(isAdded));
     const bytes = this.bytes + page.length - before.length;
     if (page === '') return new TableRows(this.#pages.delete(bound), count, bytes);
-    if (!isOverfull(page)) return new TableRows(this.#pages.set(bound, page), count, bytes);
+    if (page.length <= before.length || !isOverfull(page))
+      return new TableRows(this.#pages.set(bound, page), count, bytes);
     return new TableRows(this.#pages.delete(bound).setAll(paginate(rowsOfPage(page))), count, bytes);
   }
 
@@ -57,10 +58,8 @@ export class TableRows {
 
   *scan({ from = '', before, reverse = false }: SortedRange<string> = {}): Generator<PageRow, void, void> {
     for (const [, page] of sortedMapRange(this.#pages, { from: this.#pageOf(from)[0], before, reverse })) {
-      const rows = rowsOfPage(page);
-      for (const row of reverse ? rows.reverse() : rows) {
-        if (row[0] >= from && (before === undefined || row[0] < before)) yield row;
-      }
+      const rows = rowsOfPage(page, from, before);
+      for (const row of reverse ? rows.reverse() : rows) yield row;
     }
   }
 

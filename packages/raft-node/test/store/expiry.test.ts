@@ -30,6 +30,23 @@ it('deletes more due rows than fit into a transaction, and only those, and tells
   expect(cluster.warnings[0]).toMatch(/^SB_STORE_ROW_NOT_INDEXED: expiresAt .*"odd"/);
 });
 
+it('deletes a row on time while another table has a long sweep', async () => {
+  const leases = defineTable<number>({ name: 'leases', expiresAt: (untilMs) => untilMs });
+  await using cluster = await startIndexedCluster({ tables: [holds, leases], expiryGraceMs: 0 });
+  const { clock } = cluster;
+  const store = cluster.store(await cluster.leader());
+  const untilMs = clock.wallTimeMs() + 100;
+  // Each of these keys fills a batch.
+  const keys = Array.from({ length: 150 }, (_, at) => `${at}`.padEnd(2100));
+  await clock.until(Promise.all(keys.map((key) => store.transact((tx) => tx.set(holds, key, { untilMs })))));
+  await clock.until(store.node.waitFor(() => store.status().rows < keys.length));
+  await clock.until(store.transact((tx) => tx.set(leases, 'a', clock.wallTimeMs())));
+  await clock.advance(120);
+  expect(store.status().tables.map(({ name }) => name)).toEqual(['holds']);
+  await clock.advance(300);
+  expect(store.status().rows).toBe(0);
+});
+
 it('never deletes a renewed row, whenever the renewal meets the sweep', async () => {
   await using cluster = await startIndexedCluster({ tables, expiryGraceMs: 0 });
   const { clock } = cluster;
