@@ -8,6 +8,7 @@ import { printExpiry, printLookups } from '../src/store/indexes.ts';
 import { type Contender, type Figures, measure } from '../src/store/load.ts';
 import { startOurs } from '../src/store/ours.ts';
 import { printRow } from '../src/store/print.ts';
+import { warmUp } from '../src/store/warm-up.ts';
 import { printIdleWatchers, printWatchLatency } from '../src/store/watches.ts';
 import { formatNumber } from '../src/table.ts';
 
@@ -15,6 +16,7 @@ const { values } = parseArgs({
   options: {
     rounds: { type: 'string', default: '3' },
     seconds: { type: 'string', default: '2' },
+    'warm-up': { type: 'string', default: '40' },
     callers: { type: 'string', default: '1,16,256' },
     keys: { type: 'string' },
     only: { type: 'string' },
@@ -26,6 +28,7 @@ const { values } = parseArgs({
 });
 const rounds = readNumber('rounds', values.rounds);
 const windowMs = 1000 * readNumber('seconds', values.seconds, 0.1);
+const minWarmUpMs = 1000 * readNumber('warm-up', values['warm-up'], 0);
 const callerCounts = readNumbers('callers', values.callers);
 const keyKinds = readParts('keys', values.keys, ['own', 'hot']);
 const parts = readParts('only', values.only, ['transactions', 'watch', 'watchers', 'lookups', 'expiry']);
@@ -47,15 +50,15 @@ async function measureWrites(): Promise<void> {
   if (missing.length > 0) console.log(`etcd is left out, because this machine lacks ${missing.join(' and ')}`);
   else if (comparesWithEtcd && !values.ours) contenders.push(stack.use(await startEtcd()));
 
-  // V8 compiles the write path during the first tens of thousands of transactions.
   for (const contender of contenders) {
-    await measure(contender, {
-      prefix: 'warm-up/',
-      callersPerNode: 64,
-      isHot: false,
-      warmUpMs: 0,
-      windowMs: 2 * windowMs,
-    });
+    await warmUp(
+      `transactions per second of ${contender.name}`,
+      async (window) => {
+        const load = { prefix: `warm-up/${window}/`, callersPerNode: 16, isHot: false, warmUpMs: 0, windowMs };
+        return (await measure(contender, load)).perSecond;
+      },
+      contender === ours ? minWarmUpMs / windowMs : 0,
+    );
   }
 
   if (parts.includes('transactions')) await printTransactions(contenders);

@@ -1,5 +1,5 @@
 import { equal, ok } from 'node:assert/strict';
-import { defineTable, type Store, type StoreView, startStore } from '@streambus/raft-node';
+import { defineTable, type StartStoreOptions, type Store, type StoreView, startStore } from '@streambus/raft-node';
 import { serveCalls } from '@streambus-testing/harness';
 
 interface User {
@@ -8,11 +8,12 @@ interface User {
 }
 
 const tables = {
-  plain: defineTable<User>({ name: 'plain' }),
-  indexed: defineTable<User>({ name: 'indexed', indexes: { email: (user) => user.email } }),
+  plain: defineTable<User>({ name: 'users' }),
+  indexed: defineTable<User>({ name: 'users', indexes: { email: (user) => user.email } }),
   expiring: defineTable<User>({ name: 'expiring', expiresAt: (user) => user.untilMs }),
 };
 const rowsPerTransaction = 1000;
+let options: StartStoreOptions;
 let store: Store;
 
 const keyOf = (row: number): string => `user-${String(row).padStart(9, '0')}`;
@@ -32,17 +33,25 @@ function cpuMs(): number {
 
 const commands = {
   async start(nodeId: number, directory: string, peers: Readonly<Record<number, string>>): Promise<void> {
-    store = await startStore({
-      clusterId: 'bench',
-      nodeId,
-      directory,
-      peers,
-      tables: Object.values(tables),
-      expiryGraceMs: 100,
-    });
+    options = { clusterId: 'bench', nodeId, directory, peers, expiryGraceMs: 100 };
+    store = await startStore({ ...options, tables: [tables.expiring] });
     await store.node.readBarrier();
   },
-  lead: (): Promise<unknown> => store.node.transferLeadership(store.node.status().nodeId),
+  async takeSnapshot(): Promise<void> {
+    await store.node.readBarrier();
+    await store.node.takeSnapshot();
+  },
+  /** @returns the seconds of the start */
+  async restart(table: keyof typeof tables): Promise<number> {
+    await store.stop();
+    const beganMs = performance.now();
+    store = await startStore({ ...options, tables: [tables[table]] });
+    return (performance.now() - beganMs) / 1000;
+  },
+  async lead(): Promise<void> {
+    await store.node.readBarrier();
+    await store.node.transferLeadership(options.nodeId);
+  },
   async fill(table: keyof typeof tables, rows: number, untilMs: number): Promise<void> {
     for (let first = 0; first < rows; first += rowsPerTransaction) {
       await store.transact((tx) => {
@@ -53,8 +62,10 @@ const commands = {
   },
   /** Rows and indexes are on the heap. The log's buffers are not. */
   async heapBytes(): Promise<number> {
-    await store.read((view) => view.list(tables.indexed, { index: 'email', limit: 1 }));
+    await store.node.readBarrier();
     ok(globalThis.gc, 'the process needs --expose-gc');
+    // The first collection may only finish a marking that began while the garbage was alive.
+    globalThis.gc();
     globalThis.gc();
     return process.memoryUsage().heapUsed;
   },

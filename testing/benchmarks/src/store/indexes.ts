@@ -1,8 +1,9 @@
 import { startRemote } from '@streambus-testing/harness';
-import { median, quantile } from '../statistics.ts';
+import { median, medianRatio, quantile } from '../statistics.ts';
 import { startNodes } from './cluster.ts';
 import type { Commands } from './indexed-program.ts';
 import { printRow } from './print.ts';
+import { warmUp } from './warm-up.ts';
 
 /** @returns the leader and two followers */
 async function startIndexedNodes(stack: AsyncDisposableStack) {
@@ -12,43 +13,59 @@ async function startIndexedNodes(stack: AsyncDisposableStack) {
   return nodes;
 }
 
+type Nodes = Awaited<ReturnType<typeof startIndexedNodes>>;
+
+/** The cost of an index is the difference between two starts from the same snapshot, while the other nodes are idle. */
+async function fillAndIndex(nodes: Nodes, rows: number): Promise<void> {
+  const [leader, caller, follower] = nodes;
+  const emptyBytes = await caller.call('heapBytes');
+  await leader.call('fill', 'plain', rows, Date.now());
+  await Promise.all(nodes.map((node) => node.call('takeSnapshot')));
+  const [plainSeconds, plainBytes] = [await caller.call('restart', 'plain'), await caller.call('heapBytes')];
+  const [seconds, bytes] = [await caller.call('restart', 'indexed'), await caller.call('heapBytes')];
+  printRow([rows, plainSeconds, seconds, (plainBytes - emptyBytes) / rows, (bytes - plainBytes) / rows]);
+  await Promise.all([leader, follower].map((node) => node.call('restart', 'indexed')));
+  await leader.call('lead');
+}
+
+/** @returns the latencies of a follower's transactions with a lookup, while both other nodes write to the table */
+async function lookUpBesideWriters([leader, caller, follower]: Nodes, rows: number, windowMs: number) {
+  const [latenciesMs, ...others] = await Promise.all([
+    caller.call('update', rows, windowMs, true),
+    ...[leader, follower].map((node) => node.call('update', rows, windowMs, false)),
+  ]);
+  return { latenciesMs, writesPerSecond: others.flat().length / (windowMs / 1000) };
+}
+
+/** Each size has its own cluster, and the clusters alternate within a round. */
 export async function printLookups(rowCounts: readonly number[], rounds: number, windowMs: number): Promise<void> {
-  const times = ['local lookup in µs', 'transaction in ms', 'beside writers in ms', 'its p99 in ms'];
-  printRow(['rows', ...times, 'other writes per second', 'bytes per row', 'index bytes per row']);
+  await using stack = new AsyncDisposableStack();
+  const clusters: { rows: number; nodes: Nodes; results: number[][] }[] = [];
+  printRow(['rows', 'start in s', 'with an index in s', 'heap bytes per row', 'index bytes per row']);
   for (const rows of rowCounts) {
-    await using stack = new AsyncDisposableStack();
-    const [leader, caller, follower] = await startIndexedNodes(stack);
-    const bytesPerRow = async (table: 'plain' | 'indexed'): Promise<number> => {
-      const before = await caller.call('heapBytes');
-      await leader.call('fill', table, rows, Date.now());
-      return ((await caller.call('heapBytes')) - before) / rows;
-    };
-    // Otherwise the code that V8 compiles for the first writes would count as memory of the rows.
-    await leader.call('fill', 'expiring', Math.min(rows, 20_000), Number.MAX_SAFE_INTEGER);
-    const [plainBytes, indexedBytes] = [await bytesPerRow('plain'), await bytesPerRow('indexed')];
-    const runRound = async () => {
-      const localUs = await caller.call('lookUpLocally', rows);
-      const aloneMs = await caller.call('update', rows, windowMs, true);
-      const [besideMs, ...others] = await Promise.all([
-        caller.call('update', rows, windowMs, true),
-        ...[leader, follower].map((node) => node.call('update', rows, windowMs, false)),
-      ]);
-      return { localUs, aloneMs, besideMs, writesPerSecond: others.flat().length / (windowMs / 1000) };
-    };
-    // The first round is the warm-up.
-    const results = [await runRound()];
-    for (let round = 0; round < rounds; round++) results[round] = await runRound();
-    const besideMs = results.flatMap((result) => result.besideMs);
-    printRow([
-      rows,
-      median(results.map(({ localUs }) => localUs)),
-      median(results.flatMap(({ aloneMs }) => aloneMs)),
-      median(besideMs),
-      quantile(besideMs, 0.99),
-      median(results.map(({ writesPerSecond }) => writesPerSecond)),
-      plainBytes,
-      indexedBytes - plainBytes,
-    ]);
+    const nodes = await startIndexedNodes(stack);
+    await fillAndIndex(nodes, rows);
+    clusters.push({ rows, nodes, results: [] });
+  }
+  for (const { rows, nodes } of clusters) {
+    await warmUp(`writes per second with ${rows} rows`, async () => {
+      await nodes[1].call('lookUpLocally', rows);
+      return (await lookUpBesideWriters(nodes, rows, windowMs)).writesPerSecond;
+    });
+  }
+  for (let round = 0; round < rounds; round++) {
+    for (const { rows, nodes, results } of round % 2 === 0 ? clusters : clusters.toReversed()) {
+      const localUs = await nodes[1].call('lookUpLocally', rows);
+      const aloneMs = await nodes[1].call('update', rows, windowMs, true);
+      const { latenciesMs, writesPerSecond } = await lookUpBesideWriters(nodes, rows, windowMs);
+      results.push([localUs, median(aloneMs), median(latenciesMs), quantile(latenciesMs, 0.99), writesPerSecond]);
+    }
+  }
+  printRow(['rows', ...rowCounts, 'last divided by first']);
+  const times = ['local lookup in µs', 'transaction in ms', 'beside writers in ms', 'its p99 in ms'];
+  for (const [at, name] of [...times, 'other writes per second'].entries()) {
+    const bySize = clusters.map(({ results }) => results.map((figures) => figures[at] ?? Number.NaN));
+    printRow([name, ...bySize.map(median), medianRatio(bySize.at(-1) ?? [], bySize[0] ?? [])]);
   }
 }
 

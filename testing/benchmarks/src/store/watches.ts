@@ -2,8 +2,12 @@ import { median, medianRatio, quantile } from '../statistics.ts';
 import { type Contender, measure } from './load.ts';
 import type { Ours } from './ours.ts';
 import { printRow } from './print.ts';
+import { warmUp } from './warm-up.ts';
 
 const idleWatchers = 1000;
+
+/** The machine's speed drifts by more than watchers cost, so each window is split into short ones that alternate. */
+const splits = 4;
 
 export async function printWatchLatency(
   contenders: readonly Contender[],
@@ -11,7 +15,12 @@ export async function printWatchLatency(
   writes: number,
 ): Promise<void> {
   const results = contenders.map((contender) => ({ contender, latenciesMs: [] as (readonly number[])[] }));
-  for (const contender of contenders) await contender.watch('watch/warm-up/', writes);
+  for (const contender of contenders) {
+    await warmUp(
+      `1 s divided by the median watch latency of ${contender.name}`,
+      async (window) => 1000 / median(await contender.watch(`watch/warm-up/${window}/`, writes)),
+    );
+  }
   for (let round = 0; round < rounds; round++) {
     for (const { contender, latenciesMs } of round % 2 === 0 ? results : results.toReversed())
       latenciesMs.push(await contender.watch(`watch/${round}/`, writes));
@@ -25,11 +34,12 @@ export async function printIdleWatchers(ours: Ours, rounds: number, windowMs: nu
   printRow(['callers per node', 'writes per second', `with ${idleWatchers} idle watchers per node`, 'added time in %']);
   for (const callersPerNode of [1, 16]) {
     const [without, watched] = [[] as number[], [] as number[]];
-    for (let round = 0; round < rounds; round++) {
+    for (let round = 0; round < splits * rounds; round++) {
       for (const count of round % 2 === 0 ? [0, idleWatchers] : [idleWatchers, 0]) {
         await ours.setIdleWatchers(count);
         const prefix = `watchers/${callersPerNode}/${round}/${count}/`;
-        const { perSecond } = await measure(ours, { prefix, callersPerNode, isHot: false, warmUpMs: 300, windowMs });
+        const load = { prefix, callersPerNode, isHot: false, warmUpMs: 100, windowMs: windowMs / splits };
+        const { perSecond } = await measure(ours, load);
         (count === 0 ? without : watched).push(perSecond);
       }
     }
