@@ -16,6 +16,7 @@ import {
   toError,
 } from '@streambus/runtime';
 import type { AnyChannel, Channel } from './api/channel.ts';
+import { findOriginal } from './api/channel-origin.ts';
 import { listedNames } from './api/channel-places.ts';
 import { checkChunks, checkListener, checkNodeId, notify, unknownChannel } from './api/check-calls.ts';
 import { type ResolvedDependencies, resolveDependencies, type TransportDependencies } from './api/dependencies.ts';
@@ -492,7 +493,9 @@ class SocketTransport implements BuiltInTransport {
   #numberOf(channel: AnyChannel): number {
     const number = this.#channelNumbers.get(channel);
     if (number !== undefined) return number;
-    throw unknownChannel(channel);
+    const original = findOriginal(this.#options.channels, channel);
+    if (original === undefined) throw unknownChannel(channel);
+    return this.#numberOf(original);
   }
 }
 

@@ -27,6 +27,9 @@ const events = defineChannel({
   backpressure: true,
 });
 const channels = [double, any, blob, events];
+/** Marks a definition as another copy of the package does, which may have another version. */
+const ofOtherCopy = <Definition>(definition: Definition, kind: string): Definition =>
+  Object.defineProperty(definition, Symbol.for('@streambus/transport/origin'), { value: { copy: Symbol(), kind } });
 /** More than the 256 messages of a queue. */
 const many = sized(300, 2000);
 const forever = { timeoutMs: Number.POSITIVE_INFINITY };
@@ -165,10 +168,23 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
 
   it('takes the definition of another copy of the package for its own', async () => {
     const { one, two, clock } = await startPair();
-    const copy = { ...double, codec: { ...double.codec } };
+    const copy = ofOtherCopy({ ...double }, 'request');
     two.messenger.handle(copy, (_from, number) => 2 * number);
     expect(() => two.messenger.handle(double, never)).toThrow('has a handler already');
     expect(await clock.until(one.messenger.request(2, copy, 4))).toBe(8);
+  });
+
+  it('takes the one-way channel of another copy of the package for its own, and keeps the order', async () => {
+    const { one, two, clock } = await startPair();
+    const copy = ofOtherCopy({ ...events }, 'channel');
+    const received: unknown[] = [];
+    two.messenger.receive(copy, (_from, message) => void received.push(message));
+    await clock.until(Promise.all(range(20).map((at) => one.messenger.write(2, at % 2 ? copy : events, at))));
+    await clock.advance(100);
+    expect(received).toEqual(range(20));
+    expect(one.transport.send(2, copy, 0)).toBe('queued');
+    for (const other of [{ ...copy }, defineChannel(events), ofOtherCopy({ ...events, name: 'any' }, 'channel')])
+      expect(() => one.transport.send(2, other, 0)).toThrow('was not given at construction');
   });
 
   it('names the cause of each call that cannot reach a handler', async () => {

@@ -1,5 +1,6 @@
 import { assertJsonValue, defineOptions, is, type OptionsReader, type Rule } from '@streambus/runtime';
 import * as z from 'zod/mini';
+import { markOrigin } from './channel-origin.ts';
 import { integer, invalidOption, isName, optionalLimit } from './option-schemas.ts';
 
 /**
@@ -157,7 +158,7 @@ export function channelFieldsOf(channel: AnyChannel): AnyChannel {
  * @throws TransportError `TRANSPORT_INVALID_OPTION`
  */
 export function defineChannel<Message>(options: ChannelOptions<Message>): Channel<Message> {
-  return readChannelOptions(options) as Channel<Message>;
+  return markOrigin(readChannelOptions(options), 'channel') as Channel<Message>;
 }
 
 /** Codec for messages that are bytes. */

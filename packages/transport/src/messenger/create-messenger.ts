@@ -10,6 +10,7 @@ import {
 } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { type AnyChannel, type Channel, type Codec, isChannel } from '../api/channel.ts';
+import { findOriginal } from '../api/channel-origin.ts';
 import { checkNodeId } from '../api/check-calls.ts';
 import { TransportError } from '../api/errors.ts';
 import type { NodeId } from '../api/options.ts';
@@ -64,22 +65,24 @@ export function createMessenger(
     logger: is.optional(is.logger),
     admits: is.optional(is.function),
   });
-  return new TransportMessenger(transport, new Set(requests.filter(isRequest)), dependencies);
+  return new TransportMessenger(transport, requests, dependencies);
 }
 
 class TransportMessenger implements Messenger {
   readonly #transport: MessengerTransport;
   readonly #requests: ReadonlySet<AnyRequest>;
+  readonly #oneWayChannels: ReadonlySet<AnyChannel>;
   readonly #handlers = new Map<AnyRequest, MessengerHandler<unknown, unknown>>();
   /** An entry lasts until the transport removes its node, or for one call if the transport does not have it. */
   readonly #peers = new Map<NodeId, PeerRoutes>();
   readonly #peerDependencies: PeerRoutesDependencies;
   #isStopped = false;
 
-  constructor(transport: MessengerTransport, requests: ReadonlySet<AnyRequest>, dependencies: MessengerDependencies) {
+  constructor(transport: MessengerTransport, channels: readonly AnyChannel[], dependencies: MessengerDependencies) {
     const { clock = nodeClock, logger = silentLogger, admits } = dependencies;
     this.#transport = transport;
-    this.#requests = requests;
+    this.#requests = new Set(channels.filter(isRequest));
+    this.#oneWayChannels = new Set(channels.filter((channel) => !isRequest(channel)));
     this.#peerDependencies = {
       deadlines: new Deadlines(clock),
       logger,
@@ -144,8 +147,12 @@ class TransportMessenger implements Messenger {
       const reason = 'that is this node; write reaches only peers, while request may address its own node';
       throw toMessengerError(subjectOf('message', channel, to), { code: 'MESSENGER_UNKNOWN_PEER', reason }, false);
     }
+    // The copies of a channel share one writer, and so its order and limits.
+    const original = this.#oneWayChannels.has(channel) ? channel : findOriginal(this.#oneWayChannels, channel);
     try {
-      await this.#peer(to).writer(channel).write(message, payload, options);
+      await this.#peer(to)
+        .writer(original ?? channel)
+        .write(message, payload, options);
     } catch (thrown) {
       this.#forgetIfUnknown(to);
       if (!(thrown instanceof TransportError && thrown.code === 'TRANSPORT_INVALID_OPTION')) throw thrown;
@@ -183,14 +190,11 @@ class TransportMessenger implements Messenger {
     }
   }
 
-  /**
-   * A bundler may copy a definition together with this package, which shows in the codec of its envelopes. Within one
-   * copy, a second definition of a name is a mistake, and may have other types.
-   */
   #ownRequest(definition: AnyRequest): AnyRequest {
     if (this.#requests.has(definition)) return definition;
     checkArgument('definition', definition, requestRule);
-    for (const own of this.#requests) if (own.name === definition.name && own.codec !== definition.codec) return own;
+    const original = findOriginal(this.#requests, definition);
+    if (original !== undefined) return original;
     const names = [...this.#requests].map(({ name }) => name);
     const advice = names.includes(definition.name)
       ? 'it has another definition with this name; pass the same object'

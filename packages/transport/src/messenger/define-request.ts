@@ -11,6 +11,7 @@ import {
   maxChannelNameBytes,
   type PendingLimits,
 } from '../api/channel.ts';
+import { markOrigin } from '../api/channel-origin.ts';
 import { integer, invalidOption, isName, optionalLimit } from '../api/option-schemas.ts';
 import { envelopeCodec, protocolMaxOpenRequests } from './envelope.ts';
 
@@ -98,7 +99,7 @@ export function defineRequest<Request = unknown, Response = unknown>(
   const { name, priority, ...rest } = readRequestOptions(options);
   // An id is valid on one connection only, so nothing may stay queued for the next one.
   const channel = defineChannel({ name, priority, codec: envelopeCodec, whilePeerIsDown: 'drop' });
-  return { ...channel, ...rest } as RequestDefinition<Request, Response>;
+  return markOrigin({ ...channel, ...rest }, 'request') as RequestDefinition<Request, Response>;
 }
 
 export function isRequest(channel: AnyChannel): channel is AnyRequest {

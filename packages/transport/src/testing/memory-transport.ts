@@ -8,6 +8,7 @@ import {
   type SocketAddress,
 } from '@streambus/runtime';
 import type { AnyChannel, Channel } from '../api/channel.ts';
+import { findOriginal } from '../api/channel-origin.ts';
 import { checkChunks, checkListener, checkNodeId, notify, unknownChannel } from '../api/check-calls.ts';
 import { TransportError } from '../api/errors.ts';
 import type { TransportMetrics } from '../api/metrics.ts';
@@ -276,6 +277,7 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
   }
 
   #checkChannel(channel: AnyChannel): void {
-    if (!this.#channels.has(channel)) throw unknownChannel(channel);
+    if (!this.#channels.has(channel) && findOriginal(this.#channels, channel) === undefined)
+      throw unknownChannel(channel);
   }
 }
