@@ -23,9 +23,10 @@ export interface StartRaftNodeOptions extends Omit<RaftNodeOptions, 'storage' | 
    * - `bootstrap`: found a cluster of `peers`, once all of them run and none has been part of a cluster.
    * - `join`: wait until a cluster adds this node.
    * - `refuse`: fail with `RAFT_NODE_IDENTITY_MISSING`.
-   * - `enroll`: found a cluster if all `peers` run and are new. Otherwise the leader adds this node, in place of its lost
-   *   directory if it had one, and it becomes a voter when it has caught up. Give it to all nodes, with at least two
-   *   `peers`. Until the peers have responded, the phase is `starting`, and calls wait as they do without a leader.
+   * - `enroll`: found a cluster if all `peers` run and are new, and no other node has dialed them within 3 s.
+   *   Otherwise the leader adds this node, in place of its lost directory if it had one, and it becomes a voter when it
+   *   has caught up. Give it to all nodes, with at least two `peers`.
+   *   Until the peers have responded, the phase is `starting`, and calls wait as they do without a leader.
    */
   readonly whenEmpty?: 'bootstrap' | 'join' | 'refuse' | 'enroll';
   /** The address to bind, such as `0.0.0.0:7000`. Default: this node's address in `peers`. */
@@ -39,6 +40,7 @@ export interface StartRaftNodeOptions extends Omit<RaftNodeOptions, 'storage' | 
    *
    * Nodes in `peers`, and nodes that a peer has admitted, connect without it, so set it on all nodes. A removed member
    * that it refuses cannot call the messenger or refer other nodes, and is disconnected unless it is in `peers`.
+   * A non-member that it refuses cannot enroll, even if it is in `peers`.
    */
   readonly admitsUnknown?: (node: UnknownNode) => boolean;
   /** Where connections without TLS are allowed. Default `loopback-only`. */

@@ -50,7 +50,7 @@ export class Admissions {
     this.#applications.set(from, application);
     const mayReplace = nowMs - application.sinceMs >= absenceMs;
     if (!isVacant || (isMember && !mayReplace)) return wait(`it checks that no other node ${from} is running`);
-    void this.#tryToAdmit(request, application, mayReplace);
+    void this.#tryToAdmit(request, application, isMember);
     return wait(application.problem ?? `it is adding node ${from}`);
   }
 
@@ -67,14 +67,14 @@ export class Admissions {
   async #tryToAdmit(
     request: EnrollRequest,
     application: Extract<Application, { readonly state: 'waiting' }>,
-    mayReplace: boolean,
+    isMember: boolean,
   ): Promise<void> {
     const { from, run } = request;
     const isAbsent = (): boolean => this.#applications.get(from) === application;
     assert(this.#admitting === undefined, 'two nodes are admitted at once');
     this.#admitting = from;
     try {
-      const admission = await this.#admit(request, isAbsent, mayReplace);
+      const admission = await this.#admit(request, isAbsent, isMember);
       if (admission !== undefined && isAbsent())
         this.#applications.set(from, { state: 'admitted', sinceMs: this.#parts.clock.monotonicMs(), run, admission });
     } catch (thrown) {
@@ -88,15 +88,17 @@ export class Admissions {
   async #admit(
     { from: id, address }: EnrollRequest,
     isAbsent: () => boolean,
-    mayReplace: boolean,
+    isMember: boolean,
   ): Promise<Admission | undefined> {
     const { node, logger } = this.#parts;
     const { signal } = this.#ended;
     await node.readBarrier({ signal });
     const { nodeId: self, members, term, applied } = node.status();
     assert(id !== self, 'a leader replaces itself');
-    if (namesMember(members, nodeId(id))) {
-      if (!mayReplace || !isAbsent()) return undefined;
+    // The request was authorized, and its wait was chosen, by a membership that may have been out of date.
+    if (namesMember(members, nodeId(id)) !== isMember) return undefined;
+    if (isMember) {
+      if (!isAbsent()) return undefined;
       // A learner is removed too, because that discards what the leader believes it has stored.
       await node.changeMembership([{ type: 'remove', id }], { signal });
       logger.warn({ peer: id, address }, `node ${id} has lost its directory, and is added again as a learner`);

@@ -4,6 +4,7 @@ import { parseAddress } from '../peers/parse-address.ts';
 import type { Admission } from '../storage/identity.ts';
 import { decide, isVacantFor, type Outcome, type Round } from './decide.ts';
 import { decodeResponse, type EnrollRequest, encode } from './messages.ts';
+import type { Outsiders } from './outsiders.ts';
 import { certificateNamesOf, type EnrollmentDependencies, type EnrollmentSettings } from './settings.ts';
 
 const minBackoffMs = 50;
@@ -15,6 +16,7 @@ const minTimeoutMs = 2000;
 export interface AskPeersOptions {
   /** This node's own. */
   readonly address: string;
+  readonly outsiders: Outsiders;
   readonly signal: AbortSignal;
   readonly onProblem: (problem: string) => void;
 }
@@ -26,7 +28,7 @@ export interface AskPeersOptions {
 export async function askPeers(
   settings: EnrollmentSettings,
   dependencies: EnrollmentDependencies,
-  { address, signal, onProblem }: AskPeersOptions,
+  { address, outsiders, signal, onProblem }: AskPeersOptions,
 ): Promise<Admission | 'bootstrap'> {
   const { clusterId, nodeId: from, peers, members } = settings;
   const configured = Object.entries(peers).map(([id, at]) => [Number(id), at] as const);
@@ -36,7 +38,7 @@ export async function askPeers(
     const leaders = [...previous.values()].flatMap((each) =>
       each.type === 'redirect' ? [[each.id, each.address] as const] : [],
     );
-    const contacts = new Map([...configured, ...leaders]);
+    const contacts = new Map([...configured, ...outsiders.contacts, ...leaders]);
     contacts.delete(from);
     const round = Array.from(contacts, async ([to, at]) => {
       const isVacant = isVacantFor(to, previous);
@@ -44,7 +46,7 @@ export async function askPeers(
       return [to, await askPeer(settings, dependencies, { at, request, signal })] as const;
     });
     const responses = new Map(await Promise.all(round));
-    const decision = decide(members, responses);
+    const decision = decide(members, responses, outsiders.veto);
     if ('start' in decision) return decision.start;
     onProblem(decision.problem);
     previous = responses;

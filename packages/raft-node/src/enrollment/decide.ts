@@ -17,9 +17,10 @@ export type Decision =
  * Decides how a node with an empty directory begins. Silence never counts as consent to a new cluster.
  *
  * @param voters - the ids in its `peers`
- * @param responses - of every other node in `peers`, and of the leaders that they have named
+ * @param responses - of every other node in `peers`, of outsiders, and of the leaders that they have named
+ * @param veto - this node's own reason not to found a cluster
  */
-export function decide(voters: readonly number[], responses: Round): Decision {
+export function decide(voters: readonly number[], responses: Round, veto: string | undefined): Decision {
   assert(voters.length > 1, 'a node enrolls without peers');
   assert(voters.filter((id) => !responses.has(id)).length === 1, 'not exactly the other voters were asked');
   const problems: string[] = [];
@@ -28,7 +29,8 @@ export function decide(voters: readonly number[], responses: Round): Decision {
     const problem = problemOf(response, voters);
     if (problem !== undefined) problems.push(`node ${id}: ${problem}`);
   }
-  return problems.length === 0 ? { start: 'bootstrap' } : { problem: problems.join('; ') };
+  const problem = problems.length > 0 ? problems.join('; ') : veto;
+  return problem === undefined ? { start: 'bootstrap' } : { problem };
 }
 
 /**

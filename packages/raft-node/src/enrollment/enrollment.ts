@@ -18,8 +18,9 @@ import { addressExchangeOf } from '../peers/address-exchange.ts';
 import type { PendingProposals } from '../proposals/pending-proposals.ts';
 import type { Admission } from '../storage/identity.ts';
 import type { OpenedStorage } from '../storage/replica-storage.ts';
-import { askPeers } from './ask-peers.ts';
+import { type AskPeersOptions, askPeers } from './ask-peers.ts';
 import { decodeRequest, encode, wait } from './messages.ts';
+import { Outsiders } from './outsiders.ts';
 import { Responder } from './responder.ts';
 import type { EnrollmentDependencies, EnrollmentSettings } from './settings.ts';
 
@@ -44,13 +45,14 @@ export class Enrollment implements StartGate {
   readonly #markerPath: string;
   readonly #stopped = new AbortController();
   readonly #foundEmpty = defer<void>();
-  /** Resolves with this node's address when it listens, or with undefined when it stops before that. */
-  readonly #listening = defer<string | undefined>();
+  /** Resolves when this node listens, or with undefined when it stops before that. */
+  readonly #listening = defer<Pick<AskPeersOptions, 'address' | 'outsiders'> | undefined>();
   readonly #waiters = new Set<Deferred<void>>();
   #waiting: { readonly proposals: PendingProposals; readonly stopTicker: StopTicker } | undefined;
   #storage: OpenedStorage | 'empty' | undefined;
   #admission: Admission | undefined;
   #responder: Responder | undefined;
+  #outsiders: Outsiders | undefined;
   #problem = 'no peer has responded yet';
 
   constructor(settings: EnrollmentSettings, dependencies: EnrollmentDependencies) {
@@ -72,13 +74,20 @@ export class Enrollment implements StartGate {
   onListening(node: RaftNode, transport: Transport, address: string): void {
     this.#responder = new Responder(this.#settings, this.#dependencies, node, transport);
     addressExchangeOf(node).onEnrolled = (...claim) => this.#forgetReplaced(...claim);
-    this.#listening.resolve(address);
+    if (this.#storage !== 'empty') return;
+    const outsiders = new Outsiders(this.#settings, this.#dependencies.clock);
+    transport.subscribe({ onPeerAddress: (peer) => outsiders.onDialed(peer) });
+    this.#outsiders = outsiders;
+    this.#listening.resolve({ address, outsiders });
   }
 
   async respond(bytes: Uint8Array, asker: Asker): Promise<Uint8Array> {
     const request = decodeRequest(bytes);
     if (request === undefined) return encode(wait('it cannot read the request'));
-    return encode(this.#responder?.respond(request, asker, this.#storage) ?? wait('its phase is starting'));
+    const response = this.#responder?.respond(request, asker, this.#storage) ?? wait('its phase is starting');
+    // Otherwise its peers would write the identity of a cluster that this node never joins.
+    const veto = response.type === 'new' && this.#storage === 'empty' ? this.#outsiders?.veto : undefined;
+    return encode(veto === undefined ? response : wait(veto));
   }
 
   async onEmpty(proposals: PendingProposals): Promise<Admission | 'bootstrap'> {
@@ -90,10 +99,12 @@ export class Enrollment implements StartGate {
     this.#waiting = { proposals, stopTicker: startTicker(clock, tickIntervalMs, refuseOverdue) };
     this.#storage = 'empty';
     this.#foundEmpty.resolve();
-    const address = await this.#listening.promise;
-    if (address === undefined) throw signal.reason;
+    const listening = await this.#listening.promise;
+    if (listening === undefined) throw signal.reason;
     const onProblem = (problem: string): void => this.#setProblem(problem);
-    const start = await this.#warnIfSlow(askPeers(this.#settings, this.#dependencies, { address, signal, onProblem }));
+    const start = await this.#warnIfSlow(
+      askPeers(this.#settings, this.#dependencies, { ...listening, signal, onProblem }),
+    );
     if (start === 'bootstrap') {
       logger.info({ voters: this.#settings.members }, 'all peers are new, so this node founds the cluster with them');
     } else {

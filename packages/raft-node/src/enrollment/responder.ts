@@ -1,15 +1,14 @@
-import { namesMember, nodeId, noNode } from '@streambus/raft';
+import { noNode } from '@streambus/raft';
 import { checkResult, is } from '@streambus/runtime';
 import type { Asker, Transport } from '@streambus/transport';
 import type { RaftNode } from '../api/raft-node.ts';
 import { initialIndex } from '../membership/founding-guard.ts';
 import type { OpenedStorage } from '../storage/replica-storage.ts';
 import { Admissions } from './admissions.ts';
+import { LostMembers } from './lost-members.ts';
 import { type EnrollRequest, type EnrollResponse, wait } from './messages.ts';
-import { certificateNamesOf, type EnrollmentDependencies, type EnrollmentSettings } from './settings.ts';
+import { certificateNamesOf, type EnrollmentDependencies, type EnrollmentSettings, redialMs } from './settings.ts';
 
-/** Three times the longest backoff of the transport, so that a member which runs has been dialed again. */
-const minAbsenceMs = 3000;
 const absenceElectionTimeouts = 3;
 
 /** Responds to nodes whose directory is empty. */
@@ -18,6 +17,7 @@ export class Responder {
   readonly #dependencies: EnrollmentDependencies;
   readonly #node: RaftNode;
   readonly #transport: Transport;
+  readonly #lostMembers: LostMembers;
   /** Only on the leader. */
   #admissions: Admissions | undefined;
 
@@ -31,6 +31,7 @@ export class Responder {
     this.#dependencies = dependencies;
     this.#node = node;
     this.#transport = transport;
+    this.#lostMembers = new LostMembers(node);
     transport.subscribe({ onPeerUp: ({ id }) => this.#admissions?.onPeerUp(id) });
     node.subscribe(({ type }) => {
       if (type !== 'role') return;
@@ -47,7 +48,11 @@ export class Responder {
     const { from } = request;
     const { phase, role, leader, lastIndex, members } = this.#node.status();
     if (storage === undefined || (phase !== 'running' && phase !== 'full')) return wait(`its phase is ${phase}`);
-    if (this.#transport.connectedPeers().some(({ id }) => id === from)) return { type: 'occupied' };
+    if (this.#transport.connectedPeers().some(({ id }) => id === from)) {
+      this.#lostMembers.forget(from);
+      return { type: 'occupied' };
+    }
+    void this.#lostMembers.remember(request);
     if (role === 'leader') return this.#admit(request);
     const address = members.addresses?.[leader];
     if (leader !== noNode && address !== undefined) return { type: 'redirect', id: leader, address };
@@ -61,7 +66,8 @@ export class Responder {
   }
 
   /** Makes the checks of a handshake, which a one-off request does not have. @returns the reason for a refusal */
-  #authorize({ clusterId, from, to }: EnrollRequest, { names }: Asker): string | undefined {
+  #authorize(request: EnrollRequest, { names }: Asker): string | undefined {
+    const { clusterId, from, to } = request;
     const { tls, peers, admitsUnknown, nodeId: self } = this.#settings;
     if (clusterId !== this.#settings.clusterId) return 'it has another clusterId';
     if (to !== self || from === self) return `its address leads to node ${self}`;
@@ -70,15 +76,19 @@ export class Responder {
       if (!required.some((name) => names.includes(name)))
         return `it requires a certificate with the name ${required.join(' or ')}`;
     }
-    if (from in peers || namesMember(this.#node.status().members, nodeId(from))) return undefined;
+    // `peers` may still list a removed node, so it is enough for a response, but not for an admission.
+    if (this.#lostMembers.includes(request) || (from in peers && this.#node.status().role !== 'leader'))
+      return undefined;
     const isAdmitted = checkResult('admitsUnknown', admitsUnknown({ id: from, isReferred: false }), is.boolean);
-    return isAdmitted ? undefined : `its admitsUnknown refuses node ${from}`;
+    return isAdmitted
+      ? undefined
+      : `its admitsUnknown refuses node ${from}, which is not a member (add it as a learner)`;
   }
 
   #admit(request: EnrollRequest): EnrollResponse {
     const { electionTimeoutTicks, tickIntervalMs } = this.#settings;
     const { clock, logger } = this.#dependencies;
-    const absenceMs = Math.max(minAbsenceMs, absenceElectionTimeouts * electionTimeoutTicks * tickIntervalMs);
+    const absenceMs = Math.max(redialMs, absenceElectionTimeouts * electionTimeoutTicks * tickIntervalMs);
     this.#admissions ??= new Admissions({ node: this.#node, absenceMs, clock, logger });
     return this.#admissions.respond(request);
   }

@@ -3,6 +3,9 @@ import type { AskDependencies, TransportTlsOptions } from '@streambus/transport'
 import type { StartRaftNodeOptions } from '../api/start-options.ts';
 import type { RaftNodeSettings } from '../driver/settings.ts';
 
+/** Three times the longest backoff of the transport, so that every node which runs has dialed again. */
+export const redialMs = 3000;
+
 export interface EnrollmentSettings
   extends RaftNodeSettings,
     Required<Pick<StartRaftNodeOptions, 'directory' | 'peers' | 'plaintext' | 'admitsUnknown'>> {

@@ -146,7 +146,7 @@ export function connectMembers(
   const founder = new FounderWatch({ node, transport, exchange, warn });
   const guests = new GuestList({ transport, exchange, logger, onStranger });
   exchange.onNotAdmitted = admitsUnknown === undefined ? (peer) => guests.add(peer) : undefined;
-  exchange.isExcluded = (id) => exchange.wasRemoved(id) && !admitsRemoved(admitsUnknown, id);
+  exchange.isExcluded = (id) => exchange.wasRemoved(id) && !isAdmittedBy(admitsUnknown, id);
   const members = record(node.status().members);
   const discovery = discoverPeers(node, transport, { peers, members, admitsUnknown: admits, logger });
   const unsubscribe = node.subscribe((event) => {
@@ -179,7 +179,7 @@ export function connectMembers(
 }
 
 /** A callback that fails admits no node. The discovery logs its error when that node dials. */
-function admitsRemoved(admitsUnknown: ConnectMembersOptions['admitsUnknown'], id: number): boolean {
+export function isAdmittedBy(admitsUnknown: ConnectMembersOptions['admitsUnknown'], id: number): boolean {
   try {
     return checkResult('admitsUnknown', admitsUnknown?.({ id, isReferred: false }) ?? false, is.boolean);
   } catch {

@@ -90,6 +90,28 @@ describe('founding', () => {
     await expectToWait(world, two, 'node 3: it belongs to a cluster, and knows no leader');
   });
 
+  it('is not repeated by wiped peers, which join the members that their cluster has gained', async () => {
+    await using world = await found([1, 2, 3, 4, 5]);
+    for (const id of [1, 2]) await world.wipe(id);
+    await world.clock.advance(3000);
+    for (const id of [1, 2]) await start(world, id, { peers: peersOf(1, 2) });
+    for (const id of [1, 2]) await untilVoter(world, world.process(id).node);
+    expect(world.process(1).entries()).toEqual(['kept']);
+  });
+
+  it('is not repeated after a member outside peers has dialed one of them, until that one restarts', async () => {
+    await using world = await found();
+    const options = { peers: peersOf(1, 2), admitsUnknown: () => false };
+    for (const id of [1, 2]) await world.wipe(id);
+    const one = await start(world, 1, options);
+    await world.clock.advance(2000);
+    await world.crash(3);
+    await expectToWait(world, await start(world, 2, options), 'node 1: it was dialed by node 3');
+    await expectToWait(world, one, 'enroll; it was dialed by node 3');
+    await world.stop(1);
+    await untilVoter(world, await start(world, 1, options));
+  });
+
   it('is refused for a node alone', async () => {
     await expect(start(new World(), 1, { peers: peersOf(1) })).rejects.toThrow("'enroll' needs at least two");
   });
@@ -238,6 +260,37 @@ describe('authentication', () => {
       await world.stop(3);
     }
     await untilVoter(world, await start(world, 3, certified(3)));
+  });
+});
+
+describe('an admitsUnknown that refuses all', () => {
+  const closed = { admitsUnknown: () => false };
+
+  it('keeps a removed node out although peers list it, until it is added', async () => {
+    await using world = await found(three, () => closed);
+    const leader = world.process(1).node;
+    await until(world, leader.changeMembership([{ type: 'remove', id: 3 }]));
+    await world.wipe(3);
+    const node = await start(world, 3, closed);
+    await expectToWait(world, node, 'its admitsUnknown refuses node 3');
+    await until(world, leader.changeMembership([{ type: 'addLearner', id: 3, address: addressAt(7003) }]));
+    await untilVoter(world, node);
+  });
+
+  it('lets the next leader finish the replacement of a member', async () => {
+    await using world = await found(three, () => closed);
+    const leader = world.process(1).node;
+    const change = leader.changeMembership.bind(leader);
+    leader.changeMembership = (changes) => (changes[0]?.type === 'remove' ? change(changes) : new Promise(() => {}));
+    await world.wipe(3);
+    const node = await start(world, 3, closed);
+    await until(
+      world,
+      leader.waitFor(({ members }) => members.voters.length === 2),
+    );
+    await until(world, leader.transferLeadership(2));
+    await untilVoter(world, node);
+    expect(world.process(3).entries()).toEqual(['kept']);
   });
 });
 

@@ -13,7 +13,7 @@ const limitMs = 90_000;
  * 1. All states belong to one history, which has every acknowledged write, and a term has one leader.
  * 2. No node fails, or believes that it was removed.
  * 3. While a majority is intact and connected, every running node becomes a voter. Then any majority commits.
- * 4. When all nodes but one are wiped, none of them starts.
+ * 4. When all nodes but one are wiped, none of them starts, even if their `peers` lack the one that reaches them.
  *
  * @returns how many nodes have enrolled
  */
@@ -152,17 +152,19 @@ class Scenario {
     const lost = this.#shuffled(this.#ids).slice(1);
     this.story.push(`wipe ${lost}`);
     for (const id of lost) await this.#world.wipe(id);
-    this.#world.partition(this.#pick([lost, []]));
-    for (const id of lost) await this.#start(id);
+    const side = this.#pick([lost, []]);
+    this.#world.partition(side);
+    const peers = side.length > 0 ? this.#ids : this.#pick([this.#ids, lost]);
+    for (const id of lost) await this.#start(id, peers);
     await this.#world.clock.advance(5000);
     const started = lost.find((id) => this.#world.process(id).node.status().phase !== 'starting');
     if (started !== undefined) throw new Error(`node ${started} has started without a majority`);
   }
 
-  async #start(id: number): Promise<void> {
+  async #start(id: number, peers = this.#ids): Promise<void> {
     if (this.#world.isRunning(id)) return;
     const node = await this.#world.start(id, {
-      peers: peersOf(...this.#ids),
+      peers: peersOf(...peers),
       whenEmpty: 'enroll',
       tickIntervalMs: 250,
       electionTimeoutTicks: 4,
