@@ -80,9 +80,7 @@ export {
   defineTable,
   type IndexedTableOptions,
   type Table,
-  type TableCodec,
   type TableOptions,
-  type TableSchema,
-  type TableSchemaResult,
 } from './store/table.ts';
 export type { TableIndexes } from './store/table-index.ts';
+export type { TableCodec, TableSchema, TableSchemaResult } from './store/value-format.ts';

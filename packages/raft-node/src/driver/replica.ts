@@ -288,13 +288,14 @@ export class Replica implements RaftNode {
     return this.#assertMember().loop.propose(bytes, ownBytes, signal, stamp);
   }
 
-  /** A deadline usually passes because there is no leader, so the error says why there is none. */
+  /** A deadline usually passes because the disk is full or there is no leader, so the error says which, and why. */
   #explainAbort<Result>(call: Promise<Result>, signal: AbortSignal | undefined): Promise<Result> {
     if (signal === undefined) return call;
     return call.catch((thrown: unknown) => {
-      const problem = this.#closedGate?.problem ?? this.#running?.loop.leaderWait.problem;
-      if (!(thrown instanceof RaftNodeError) || thrown.code !== 'RAFT_NODE_ABORTED' || problem === undefined)
-        throw thrown;
+      const fullDisk = this.#phase === 'full' && 'the disk is full; until there is space, read the local state';
+      const noLeader = this.#closedGate?.problem ?? this.#running?.loop.leaderWait.problem;
+      const problem = [fullDisk, noLeader].filter(Boolean).join('; ');
+      if (!(thrown instanceof RaftNodeError) || thrown.code !== 'RAFT_NODE_ABORTED' || problem === '') throw thrown;
       const { code, message, cause, outcome } = thrown;
       // The message may quote a refused attempt, which has the same explanation.
       const news = problem.split('; ').filter((clause) => !message.includes(clause));

@@ -95,7 +95,7 @@ export interface LookupOptions<Value = unknown, Name = string, Indexed = IndexVa
   /** `undefined` is refused, so that a missing value does not select all rows. */
   readonly equals?: Indexed;
   readonly range?: IndexRange<Indexed> | undefined;
-  /** The last row of the previous page, unchanged. The row need not exist any more. */
+  /** The last row of the previous page, even if it was changed or deleted since; or an unchanged copy of it. */
   readonly cursor?: Row<Value> | undefined;
 }
 

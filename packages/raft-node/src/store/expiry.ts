@@ -113,7 +113,7 @@ class Sweeper {
       } catch (thrown) {
         // A single key that is too long must not hold up the rows behind it.
         if (!(thrown instanceof RaftNodeError && thrown.code === 'RAFT_NODE_TOO_LARGE')) throw thrown;
-        table.report(expiry, thrown);
+        table.report(expiry, new Error(`its key is too long to be deleted: ${thrown.message}`, { cause: thrown }));
       }
       this.#cutoff.advance();
       await nextTurn(clock);

@@ -4,6 +4,7 @@ import { commonFields } from '../driver/settings.ts';
 import { invalidOptions } from '../errors/errors.ts';
 import { addressesOf } from '../membership/member-addresses.ts';
 import { addressRule } from '../peers/address-rules.ts';
+import { readStoreOptions } from '../start/options.ts';
 import { readPeers } from '../start/read-peers.ts';
 import { defineEnvironment } from '../storage/environment.ts';
 import { type FoundClusterDependencies, writeFounder } from '../storage/found-cluster.ts';
@@ -39,7 +40,10 @@ const readOptions: OptionsReader<FoundStoreOptions> = defineOptions(
     const { clusterId, nodeId } = commonFields();
     const directory = z.string().check(z.minLength(1));
     const peers = z.record(z.string(), z.custom<string>(...addressRule), 'an object of addresses by node id');
+    // One object can configure both calls.
+    const ignored = readStoreOptions.describe().map(({ name }) => [name, z.optional(z.unknown())] as const);
     return z.strictObject({
+      ...Object.fromEntries(ignored),
       clusterId,
       nodeId,
       directory,
@@ -54,7 +58,7 @@ const readDependencies = defineEnvironment('foundStore');
 /**
  * Writes the directory of one node of a new cluster, with the tables of an export. Call it for every node in `peers`,
  * and start them with `startStore`. Nodes that got different exports or `peers` refuse each other. The whole export is
- * verified before anything is written.
+ * verified before anything is written. Other options of `startStore` are ignored.
  *
  * @returns what the export contains. Check it: the export of an empty store is valid too
  * @throws RaftNodeError `RAFT_NODE_EXPORT_INVALID`, and as `foundCluster`
@@ -64,8 +68,9 @@ export async function foundStore(
   dependencies?: FoundClusterDependencies,
 ): Promise<StoreSize> {
   const environment = readDependencies(dependencies);
-  const { state, peers, ...node } = readOptions(options);
-  const { members } = readPeers('foundStore', peers, node.nodeId);
+  const { state, peers, clusterId, nodeId, directory } = readOptions(options);
+  const node = { clusterId, nodeId, directory };
+  const { members } = readPeers('foundStore', peers, nodeId);
   const tables = await importTables(ArrayBuffer.isView(state) ? [state as Uint8Array] : state, environment.clock);
   await writeFounder({ ...node, addresses: addressesOf(members), state: snapshotPieces(tables) }, environment);
   return sizeOf(tables);

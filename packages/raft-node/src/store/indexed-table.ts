@@ -108,9 +108,7 @@ export class IndexedTable {
     }
   }
 
-  /** Decodes a row once for all indexes. */
   #decoder(key: string, stored: Stored | undefined): (() => unknown) | undefined {
-    let row: unknown;
-    return stored === undefined ? undefined : () => (row ??= this.definition.decode(key, stored));
+    return stored === undefined ? undefined : () => this.definition.decode(key, stored);
   }
 }

@@ -72,11 +72,11 @@ export function lookUp<Value>(
       onKey({ table: name, key });
       const stored = rows.get(name, key);
       if (stored === undefined) continue;
-      const row = table.definition.decode<Value>(key, stored);
-      const entry = index.entryOf(key, row);
+      const entry = index.entryOf(key, table.definition.decode(key, stored));
       if (entry === candidate) {
-        const value = definition === table.definition ? row : definition.decode<Value>(key, stored);
-        if (found.push({ key, value }) === options.limit) return found;
+        const row = { key, value: definition.decode<Value>(key, stored) };
+        if (options.limit !== undefined) index.rememberPosition(row, entry);
+        if (found.push(row) === options.limit) return found;
       } else if (entry !== undefined && stored === table.rows.get(key) && committed.get(entry) === undefined) {
         throw index.impure(key);
       }
@@ -112,7 +112,7 @@ function entriesOf({ equals, range, cursor, reverse = false }: Options, index: T
   const parts = [validEntries, ...(range === undefined ? [] : partsOf(range))];
   if (equals !== undefined) parts.push(startingWith(encodeValue(equals)));
   if (cursor !== undefined) {
-    const entry = index.entryOf(cursor.key, cursor.value);
+    const entry = index.positionOf(cursor);
     if (entry === undefined) throw new TypeError(`cursor of list is not in ${index.title}; it must be ${rowRule[1]}`);
     parts.push(reverse ? { before: entry } : { from: keyAfter(entry) });
   }

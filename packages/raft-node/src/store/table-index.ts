@@ -1,6 +1,6 @@
 import { checkResult, is, isObject, type Rule, toError } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
-import { encodeValue, failedTag, type IndexValue, indexValueRule } from './index-entry.ts';
+import { encodeValue, failedTag, type IndexValue, indexValueRule, keyOfEntry } from './index-entry.ts';
 
 /** Index functions by name. A row for which one returns `undefined` or `null` is not in that index. */
 export type TableIndexes<Value> = Readonly<Record<string, (row: Value) => IndexValue | undefined | null>>;
@@ -16,7 +16,18 @@ export const indexesRule: Rule = [
   'an object of synchronous functions by name',
 ];
 
-const timeRule: Rule = [(value) => typeof value === 'number' && !Number.isNaN(value), 'a Unix time in milliseconds'];
+/** Unix time in seconds and durations are below this, and would delete their rows at once. */
+const minTimeMs = Date.UTC(1973, 0);
+
+const timeRule: Rule = [
+  (value) => typeof value === 'number' && (value <= 0 || value >= minTimeMs),
+  'a Unix time in milliseconds (not seconds or a duration)',
+];
+
+interface Cursor {
+  readonly key: string;
+  readonly value: unknown;
+}
 
 /** The definition of one index. `expiresAt` is an index too. */
 export class TableIndex {
@@ -24,6 +35,8 @@ export class TableIndex {
   readonly title: string;
   readonly #select: (row: unknown) => unknown;
   readonly #rule: Rule;
+  /** The entries at which pages have returned rows, and their values. */
+  readonly #positions = new WeakMap<object, string>();
 
   /** @param name - undefined for `expiresAt` */
   constructor(table: string, name: string | undefined, select: (row: unknown) => unknown) {
@@ -33,6 +46,7 @@ export class TableIndex {
   }
 
   /**
+   * @param row - a copy for this call alone, because the function may change it, as `sort` does
    * @returns undefined if the row is not in the index
    * @throws RaftNodeError `RAFT_NODE_VALUE_INVALID`
    */
@@ -56,6 +70,19 @@ export class TableIndex {
       onFailure?.(toError(thrown));
       return failedTag + key;
     }
+  }
+
+  /** A caller may change a row before it passes it as a cursor, or build the cursor from its key and value. */
+  rememberPosition(row: Cursor, entry: string): void {
+    this.#positions.set(row, entry);
+    if (isObject(row.value)) this.#positions.set(row.value, entry);
+  }
+
+  /** @returns where a page has returned the row, or else {@link entryOf} it */
+  positionOf(cursor: Cursor): string | undefined {
+    const { key, value } = cursor;
+    const entry = this.#positions.get(cursor) ?? (isObject(value) ? this.#positions.get(value) : undefined);
+    return entry !== undefined && keyOfEntry(entry) === key ? entry : this.entryOf(key, value);
   }
 
   impure(key: string): RaftNodeError {

@@ -1,45 +1,10 @@
-import { isDeepStrictEqual } from 'node:util';
-import {
-  assertJsonValue,
-  checkArgument,
-  checkResult,
-  defineOptions,
-  is,
-  isObject,
-  type OptionsReader,
-  type Rule,
-  toError,
-} from '@streambus/runtime';
+import { checkArgument, defineOptions, is, isObject, type OptionsReader, type Rule, toError } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { invalidOptions, RaftNodeError } from '../errors/errors.ts';
-import { asBuffer } from './fields.ts';
 import type { IndexValue } from './index-entry.ts';
-import type { Stored } from './rows.ts';
+import type { Rows, Stored } from './rows.ts';
 import { indexesRule, rowFunctionRule, TableIndex, type TableIndexes } from './table-index.ts';
-
-/** Converts the values of a table to bytes and back, synchronously. Replicas store the bytes and never call it. */
-export interface TableCodec<Value, Input = Value> {
-  encode(value: Input): Uint8Array;
-  /** @param bytes - a copy, which may be kept */
-  decode(bytes: Uint8Array): Value;
-}
-
-/** A synchronous schema of any library that follows https://standardschema.dev, such as zod, valibot or arktype. */
-export interface TableSchema<Value, Input = Value> {
-  readonly '~standard': {
-    readonly validate: (value: unknown) => TableSchemaResult<Value> | Promise<TableSchemaResult<Value>>;
-    readonly types?: { readonly input: Input; readonly output: Value } | undefined;
-  };
-}
-
-export type TableSchemaResult<Value> =
-  | { readonly value: Value; readonly issues?: undefined }
-  | {
-      readonly issues: readonly {
-        readonly message: string;
-        readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
-      }[];
-    };
+import { codecFormat, jsonFormat, type TableCodec, type TableSchema, type ValueFormat } from './value-format.ts';
 
 export interface TableOptions<Value, Input = Value> {
   /** Identifies the table's rows in the store. Definitions with the same name share them. */
@@ -64,7 +29,8 @@ export interface IndexedTableOptions<Value, Input = Value, Indexes = TableIndexe
   readonly indexes?: (Indexes & TableIndexes<Value>) | undefined;
   /**
    * The Unix time in milliseconds after which the leader deletes the row, or `undefined` or `null` to keep it. Reads
-   * return the row until it is deleted. To renew it, `set` a later time.
+   * return the row until it is deleted. To renew it, `set` a later time. A positive time before 1973 is refused as
+   * seconds or a duration.
    */
   readonly expiresAt?: ((row: Value) => number | undefined | null) | undefined;
 }
@@ -122,11 +88,6 @@ export function defineTable<Value = unknown, Input = Value, Indexes extends Tabl
   return new DefinedTable(name, codec === undefined ? jsonFormat(schema) : codecFormat(codec), functions);
 }
 
-interface ValueFormat {
-  encode(value: unknown): Stored;
-  decode(stored: Stored): unknown;
-}
-
 /** A bundler may give each part of an application its own copy of this package, while they share one store. */
 const tableBrand = Symbol.for('@streambus/raft-node/Table');
 
@@ -176,9 +137,12 @@ export class DefinedTable {
 
   /** One row that cannot be indexed would fail all lookups. @throws RaftNodeError `RAFT_NODE_VALUE_INVALID` */
   checkIndexable(key: string, stored: Stored): void {
-    if (this.allIndexes.length === 0) return;
-    const row = this.decode(key, stored);
-    for (const index of this.allIndexes) index.entryOf(key, row);
+    for (const index of this.allIndexes) index.entryOf(key, this.decode(key, stored));
+  }
+
+  /** The path of a field of the row that the schema strips. */
+  hiddenField(key: string, rows: Rows): string | undefined {
+    return this.#format.hiddenField?.(() => rows.get(this.name, key));
   }
 
   #invalid(action: string, key: string, cause: unknown): RaftNodeError {
@@ -204,85 +168,4 @@ export function checkTableSettings(what: string, tables: unknown = [], expiryGra
   if (repeated !== undefined) throw invalidOptions(`tables of ${what} has the name "${repeated}" twice`);
   const [isDuration, duration] = is.integer(0);
   if (!isDuration(expiryGraceMs)) throw invalidOptions(`expiryGraceMs of ${what} must be ${duration}`);
-}
-
-/** Reads return undefined for an absent row, so no row may have that value. */
-const presentRule: Rule = [(value) => value !== undefined, 'a value, synchronously'];
-
-function codecFormat(codec: TableCodec<unknown>): ValueFormat {
-  return {
-    encode: (value) => asBuffer(checkResult('codec.encode', codec.encode(value), is.bytes)).toString('latin1'),
-    decode(stored) {
-      // Not from Node's pool, so that a codec can use the whole `buffer` of the bytes.
-      const bytes = Buffer.alloc(stored.length, stored, 'latin1');
-      return checkResult('codec.decode', codec.decode(bytes), presentRule);
-    },
-  };
-}
-
-/** ASCII is the same in UTF-8 and Latin-1, so most JSON needs no conversion. */
-const nonAscii = /[\u0080-\uffff]/;
-
-function jsonFormat(schema: TableSchema<unknown> | undefined): ValueFormat {
-  return {
-    encode(value) {
-      const json = schema === undefined ? toJson(value) : outputToJson(schema, value);
-      return nonAscii.test(json) ? Buffer.from(json).toString('latin1') : json;
-    },
-    decode(stored) {
-      const value: unknown = JSON.parse(nonAscii.test(stored) ? Buffer.from(stored, 'latin1').toString() : stored);
-      return schema === undefined ? value : validated(schema, value);
-    },
-  };
-}
-
-function toJson(value: unknown): string {
-  assertJsonValue(value);
-  return JSON.stringify(value);
-}
-
-/**
- * The schema's output is stored, which fixes defaults such as a random id, and drops the fields that it strips. Reads
- * apply the schema again, so it must leave its own output unchanged.
- */
-function outputToJson(schema: TableSchema<unknown>, value: unknown): string {
-  const output = validated(schema, value);
-  let cause: unknown;
-  try {
-    const json = JSON.stringify(output);
-    if (isSameValue(validated(schema, JSON.parse(json)), output)) return json;
-  } catch (thrown) {
-    cause = thrown;
-  }
-  assertJsonValue(output);
-  throw new TypeError('the schema changes or refuses its own output; convert values with a codec instead', { cause });
-}
-
-/** Deep equality, except for what any JSON loses: undefined properties and the sign of zero. */
-function isSameValue(one: unknown, other: unknown): boolean {
-  if (one === other) return true;
-  if (Array.isArray(one) && Array.isArray(other))
-    return one.length === other.length && one.every((item, at) => isSameValue(item, other[at]));
-  if (!isPlain(one) || !isPlain(other)) return isDeepStrictEqual(one, other);
-  return Reflect.ownKeys({ ...one, ...other }).every((key) => isSameValue(one[key], other[key]));
-}
-
-function isPlain(value: unknown): value is Readonly<Record<PropertyKey, unknown>> {
-  if (!isObject(value)) return false;
-  const prototype: object | null = Object.getPrototypeOf(value);
-  // An object of another realm, as under Jest, has another `Object.prototype`.
-  return prototype === null || Object.getPrototypeOf(prototype) === null;
-}
-
-const validationRule: Rule = [isObject, 'its result synchronously'];
-
-function validated(schema: TableSchema<unknown>, value: unknown): unknown {
-  const returned = schema['~standard'].validate(value);
-  const result = checkResult('the schema', returned, validationRule) as TableSchemaResult<unknown>;
-  if (result.issues === undefined) return checkResult('the schema', result.value, presentRule);
-  const problems = result.issues.map(({ message, path = [] }) => {
-    const names = path.map((part) => String(typeof part === 'object' ? part.key : part));
-    return `${['value', ...names].join('.')}: ${message}`;
-  });
-  throw new TypeError(problems.join('; '));
 }

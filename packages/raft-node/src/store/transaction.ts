@@ -1,6 +1,7 @@
-import { checkArgument, is, isObject, isPromise } from '@streambus/runtime';
+import { checkArgument, is, isJsonObject, isObject, isPromise, warnOnce } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { StoreView, Transaction } from './api.ts';
+import type { ErasureWarning } from './erasure-warning.ts';
 import type { Indexes } from './lookup.ts';
 import type { KeyRange, Reads, RowKey, Rows, Write } from './rows.ts';
 import { definitionOf, keyRule } from './table.ts';
@@ -25,6 +26,7 @@ export function runTransaction<Result>(
   run: (tx: Transaction) => Result,
   base: Rows,
   { tables, layers }: Indexes,
+  erasures: ErasureWarning,
 ): Draft<Result> {
   const writes = new WriteLayer<Write>();
   const rows = writes.over(base);
@@ -49,8 +51,9 @@ export function runTransaction<Result>(
   const tx: Transaction = {
     get,
     list,
-    set(table, key, value) {
+    set(table, key, value, options?: unknown) {
       openRows();
+      warnOfOptions('set', options, 'for a TTL, define the table with expiresAt');
       const definition = definitionOf(table);
       checkArgument('key', key, keyRule);
       const { name, expiry } = definition;
@@ -60,11 +63,13 @@ export function runTransaction<Result>(
         );
       const write = { table: name, key, value: definition.encode(key, value) };
       definition.checkIndexable(key, write.value);
+      erasures.beforeSet(definition, key, rows);
       writes.add(write);
       entries.add(write);
     },
-    delete(table, key) {
+    delete(table, key, options?: unknown) {
       openRows();
+      warnOfOptions('delete', options, 'for a prefix, list the rows and delete each');
       const { name } = definitionOf(table);
       checkArgument('key', key, keyRule);
       writes.add({ table: name, key, value: undefined });
@@ -113,6 +118,11 @@ export function checkSynchronous(call: string, run: unknown): void {
 
 export function invalidTransaction(message: string): RaftNodeError {
   return new RaftNodeError('RAFT_NODE_TRANSACTION_INVALID', message);
+}
+
+/** Other stores take options here. */
+function warnOfOptions(call: string, options: unknown, remedy: string): void {
+  if (isJsonObject(options)) warnOnce(`tx.${call} has no options, and ignores them; ${remedy}`, 'SB_UNKNOWN_OPTION');
 }
 
 function refusePromise(call: string, result: unknown): void {

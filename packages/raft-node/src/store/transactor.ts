@@ -8,6 +8,7 @@ import { Claims } from './claims.ts';
 import { lookedUpTables, withCondition, withWholeTables } from './condition.ts';
 import { digestOf } from './digest.ts';
 import { encodeEntry, type StoreEntry } from './entry.ts';
+import { ErasureWarning } from './erasure-warning.ts';
 import type { Indexer } from './indexer.ts';
 import { type PendingAttempt, PendingWrites } from './pending-writes.ts';
 import { Quota } from './quota.ts';
@@ -57,6 +58,7 @@ export class Transactor {
   /** More could not be in the log at once, and one conflict would make all of them run again. */
   readonly #slots = new Slots(maxOutstanding);
   readonly #quota: Quota | undefined;
+  readonly #erasures: ErasureWarning;
   #lastId = 0;
 
   constructor(node: RaftNode, machine: StoreMachine, settings: TransactorSettings, clock: Clock, indexer: Indexer) {
@@ -64,6 +66,7 @@ export class Transactor {
     this.#node = node;
     this.#machine = machine;
     this.#settings = settings;
+    this.#erasures = new ErasureWarning(machine.report);
     this.#quota = settings.maxBytes === undefined ? undefined : new Quota(settings.maxBytes);
     // Enough for several round trips on most networks that suit the election timeout.
     const claimLifetimeMs = (settings.electionTimeoutTicks * settings.tickIntervalMs) / 2;
@@ -111,7 +114,7 @@ export class Transactor {
   #attempt<Result>({ run }: Call<Result>): Attempt<Result> {
     const committed = this.#committed;
     const indexes = { tables: this.#indexer.tables, layers: [this.#pending.entries] };
-    const draft = runTransaction(run, this.#pending.over(committed), indexes);
+    const draft = runTransaction(run, this.#pending.over(committed), indexes, this.#erasures);
     const { writes, ending } = draft;
     const tables = lookedUpTables(draft.reads);
     const scans = tables.length > 0 && writes.length > 0 && !this.#leaderCertifies();
@@ -209,7 +212,7 @@ export class Transactor {
     const hasSameTables = lookedUp.every((table, at) => this.#machine.tables.get(table) === versions[at]);
     if (hasSameTables && digestOf(reads, committed) === digest) return attempt;
     // A run on committed rows needs no further confirmation, so a reader cannot starve on a hot key.
-    const draft = runTransaction(call.run, committed, this.#indexer.committed);
+    const draft = runTransaction(call.run, committed, this.#indexer.committed, this.#erasures);
     return draft.writes.length === 0 ? draft : undefined;
   }
 

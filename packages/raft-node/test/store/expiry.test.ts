@@ -106,3 +106,12 @@ it('refuses wrong options, and a row that would never expire', async () => {
   await using cluster = await startTestStores({ size: 1, storage: 'memory' });
   await expect(cluster.store(1).transact((tx) => tx.set(holds, 'a', {}))).rejects.toThrow('option tables');
 });
+
+it.each([60_000, Date.UTC(2030, 0) / 1000])('refuses the time %i, and keeps an older row with it', async (untilMs) => {
+  await using cluster = await startIndexedCluster({ tables, expiryGraceMs: 0 });
+  const store = cluster.store(1);
+  await expect(store.transact((tx) => tx.set(holds, 'a', { untilMs }))).rejects.toThrow('not seconds or a duration');
+  await cluster.clock.until(store.transact((tx) => tx.set(defineTable({ name: 'holds' }), 'a', { untilMs })));
+  await cluster.clock.advance(300);
+  expect(store.local.get(holds, 'a')).toEqual({ untilMs });
+});

@@ -55,8 +55,9 @@ describe('foundStore on every node', () => {
   async function foundBoth(states: readonly Uint8Array[]) {
     const { clock, ports, identity } = createWorld();
     const found = async (id: number) => {
-      await foundStore({ ...identity(id), state: states[id - 1] as Uint8Array }, ports);
-      return startStore(identity(id), ports);
+      const options = { ...identity(id), tables: [texts], maxBytes: 1000 };
+      await foundStore({ ...options, state: states[id - 1] as Uint8Array }, ports);
+      return startStore(options, ports);
     };
     const [one, two] = [await clock.until(found(1)), await clock.until(found(2))];
     return {

@@ -21,7 +21,7 @@ export async function startIndexedCluster(options: StoreTableOptions, certifies 
   const Machine = certifies ? StoreMachine : UncertifyingMachine;
   const settings = { tickIntervalMs: 100, electionTimeoutTicks: 10, maxProposalBytes: 8192 };
   const cluster = await startTestCluster(
-    () => new Machine((_level, _message, { code, err }) => warnings.push(`${code}: ${err?.message}`)),
+    () => new Machine((_level, message, { code, err }) => warnings.push(`${code}: ${err?.message ?? message}`)),
     { ...settings, storage: 'memory', messageDelayMs: 1, waitsForOutcome: false },
   );
   const stores = cluster.living.map(({ id, node, machine }) =>

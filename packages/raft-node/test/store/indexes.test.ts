@@ -69,6 +69,35 @@ it.each<IndexValue[]>([
   check(store.local);
 });
 
+it.each<[string, (row: { key: string; value: { mail: string } }) => typeof row]>([
+  ['changed', (row) => Object.assign(row.value, { mail: 'z' }) && row],
+  ['replaced', (row) => Object.assign(row, { value: { mail: 'z' } })],
+  ['changed in a rebuilt row', ({ key, value }) => ({ key, value: Object.assign(value, { mail: 'z' }) })],
+  ['copied', (row) => structuredClone(row)],
+])('continues after a cursor whose value was %s', async (_, toCursor) => {
+  await using cluster = await startTestStores({ size: 1, storage: 'memory', tables });
+  const store = cluster.store(1);
+  await cluster.clock.until(Promise.all([...'abcd'].map((key) => store.transact(register(key, key)))));
+  const page = { index: 'mail', limit: 2 } as const;
+  const cursor = store.local.list(users, page).map(toCursor).at(-1);
+  expect(keys(store.local.list(users, { ...page, cursor }))).toEqual(['c', 'd']);
+});
+
+it('lets no index function change what other functions and callers see', async () => {
+  const lists = defineTable<number[]>({
+    name: 'lists',
+    indexes: { least: (row) => row.splice(0).sort()[0], first: (row) => row[0] ?? Number.NaN },
+  });
+  await using cluster = await startTestStores({ size: 1, storage: 'memory', tables: [lists] });
+  const store = cluster.store(1);
+  for (const first of [3, 4]) {
+    const value = [first, 1];
+    await cluster.clock.until(store.transact((tx) => tx.set(lists, 'a', value)));
+    expect(store.local.list(lists, { index: 'first', equals: first })).toEqual([{ key: 'a', value }]);
+    expect(store.local.list(lists, { index: 'least', equals: 1 })).toEqual([{ key: 'a', value }]);
+  }
+});
+
 it("sees a transaction's own changes, and omits rows without a value", async () => {
   await using cluster = await startTestStores({ size: 1, storage: 'memory', tables });
   const store = cluster.store(1);

@@ -23,3 +23,17 @@ it('commits a transaction once after a long loss of the majority, without a warn
   expect(store.local.get(counters, 'a')).toBe(2);
   expect(warnings.all).toEqual([]);
 });
+
+it('names the full disk when a call times out, and still exports its local state', async () => {
+  await using cluster = await startTestStores();
+  const { clock } = cluster;
+  const store = cluster.store(await cluster.leader());
+  await clock.until(store.transact((tx) => tx.set(counters, 'a', 1)));
+  const backup = await clock.until(store.export());
+  for (const { disk } of cluster.living) disk.setCapacity(disk.usedBytes);
+  const options = { timeoutMs: 500 };
+  const remove = () => store.transact((tx) => tx.delete(counters, 'a'), options);
+  for (const call of [remove, remove, () => store.read(() => {}, options), () => store.export(options)])
+    await expect(clock.until<unknown>(call())).rejects.toThrow('the disk is full');
+  expect(await clock.until(store.export({ local: true }))).toEqual(backup);
+});
