@@ -1,10 +1,23 @@
 import { type Clock, checkArgument, createTurns, is, runInTurns, toError } from '@streambus/runtime';
+import type { RaftNode } from '../api/raft-node.ts';
 import { RaftNodeError } from '../errors/errors.ts';
+import { initialIndex } from '../membership/founding-guard.ts';
 import { throwIfAborted, type Wait } from './calls.ts';
 import type { Tables } from './rows.ts';
 import { blockBytes, SnapshotDecoder, snapshotPieces } from './snapshot.ts';
 
 const turnMs = 5;
+
+/** A new or wiped node has no state, which must not pass for the backup of an empty store. */
+export function tablesToExport(node: RaftNode, tables: Tables): Tables {
+  if (tables.size > 0) return tables;
+  const { nodeId, applied, members, failure } = node.status();
+  // The first membership comes from the node's options, so it does not show that another node was ever reached.
+  const hasJoined = applied > initialIndex || (members.voters.length === 1 && members.voters[0] === nodeId);
+  if (hasJoined && failure?.code !== 'RAFT_NODE_IDENTITY_MISSING') return tables;
+  const message = 'this node has not received the state of its cluster; export from another node';
+  throw new RaftNodeError('RAFT_NODE_NOT_CAUGHT_UP', message, { retriable: failure === undefined, cause: failure });
+}
 
 /** An export is a snapshot in one array. It is encoded, and then joined, in many turns of the event loop. */
 export function exportTables(tables: Tables, clock: Clock, wait: Wait): Promise<Uint8Array> {

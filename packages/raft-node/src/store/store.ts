@@ -1,15 +1,14 @@
 import type { Clock } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
-import { RaftNodeError } from '../errors/errors.ts';
 import type { Store, StoreCallOptions, StoreStopOptions, StoreTableOptions, StoreView, Transaction } from './api.ts';
 import { callRules, checkOptions, exportRules, watchRules, withDeadline } from './call-options.ts';
 import { abortable, beforeWriting, type Wait } from './calls.ts';
 import { Drain } from './drain.ts';
 import { startExpiry } from './expiry.ts';
-import { exportTables, streamTables } from './export.ts';
+import { exportTables, streamTables, tablesToExport } from './export.ts';
 import { Indexer } from './indexer.ts';
 import { LeaderProbe } from './leader-probe.ts';
-import { rowsOf, type Tables } from './rows.ts';
+import { rowsOf } from './rows.ts';
 import { sizeOf } from './size.ts';
 import type { StoreMachine } from './store-machine.ts';
 import { exportInPieces, type StreamingStore } from './stream-export.ts';
@@ -63,13 +62,6 @@ export function createStore<Node extends RaftNode>(
     return call(options, (wait) => transactor.transact(guarded, wait));
   }
 
-  /** A node that waits to join has no state, which must not pass for the backup of an empty store. */
-  function tablesToExport(): Tables {
-    if (machine.tables.size > 0 || node.status().members.voters.length > 0) return machine.tables;
-    const message = 'this node has not received the state of its cluster yet; export from another node';
-    throw new RaftNodeError('RAFT_NODE_NOT_CAUGHT_UP', message, { retriable: true });
-  }
-
   async function read<Result>(run: (view: StoreView) => Result, options?: StoreCallOptions): Promise<Result> {
     checkSynchronous('read', run);
     checkOptions('read', options, callRules);
@@ -104,13 +96,13 @@ export function createStore<Node extends RaftNode>(
       checkOptions('export', options, exportRules);
       return call(options, async (wait) => {
         if (options?.local !== true) await beforeWriting(node.readBarrier(wait));
-        return exportTables(tablesToExport(), clock, wait);
+        return exportTables(tablesToExport(node, machine.tables), clock, wait);
       });
     },
     async [exportInPieces](options) {
       checkOptions('streamExport', options, exportRules);
       if (options?.local !== true) await call(options, (wait) => beforeWriting(node.readBarrier(wait)));
-      return streamTables(tablesToExport(), clock, options?.signal);
+      return streamTables(tablesToExport(node, machine.tables), clock, options?.signal);
     },
     status: () => ({
       ...sizeOf(machine.tables),

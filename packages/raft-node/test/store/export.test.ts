@@ -173,14 +173,32 @@ it('streams the bytes of an export in small pieces, as of the call, until the si
   expect((await collect(await streamExport({ export: async () => whole })))[0]).toBe(whole);
 });
 
-it('refuses a local export before the node has joined, but not that of an empty store', async () => {
-  const { clock, ports, peers, identity } = createWorld();
-  const joining = await clock.until(startStore({ ...identity(2), whenEmpty: 'join' }, ports));
-  const refusal = { code: 'RAFT_NODE_NOT_CAUGHT_UP' };
-  await expect(joining.export({ local: true })).rejects.toMatchObject(refusal);
-  await expect(streamExport(joining, { local: true })).rejects.toMatchObject(refusal);
-  await clock.until(joining.stop());
-  const empty = await clock.until(startStore({ ...identity(1), peers: { 1: peers[1] } }, ports));
-  expect(await clock.until(empty.export({ local: true }))).toEqual(await clock.until(empty.export()));
-  await clock.until(empty.stop());
+it.each(['join', 'bootstrap', 'enroll'] as const)(
+  'refuses a local export before the node has joined with %s, but not that of an empty store',
+  async (whenEmpty) => {
+    const { clock, ports, peers, identity } = createWorld();
+    const joining = await clock.until(startStore({ ...identity(2), whenEmpty }, ports));
+    const refusal = { code: 'RAFT_NODE_NOT_CAUGHT_UP' };
+    await expect(joining.export({ local: true })).rejects.toMatchObject(refusal);
+    await expect(streamExport(joining, { local: true })).rejects.toMatchObject(refusal);
+    await clock.until(joining.stop());
+    const empty = await clock.until(startStore({ ...identity(1), peers: { 1: peers[1] } }, ports));
+    expect(await clock.until(empty.export({ local: true }))).toEqual(await clock.until(empty.export()));
+    await clock.until(empty.stop());
+  },
+);
+
+it('exports an empty cluster locally, but not from a wiped node', async () => {
+  expectWarnings('SB_RAFT_NODE_FAILED');
+  await using cluster = await startTestStores();
+  const { clock } = cluster;
+  const state = await clock.until(cluster.store(3).export());
+  expect(await clock.until(cluster.store(3).export({ local: true }))).toEqual(state);
+  await cluster.kill(3);
+  await cluster.restart(3, { onNewDisk: true, whenEmpty: 'bootstrap' });
+  await clock.advance(1000);
+  await expect(cluster.store(3).export({ local: true })).rejects.toMatchObject({
+    code: 'RAFT_NODE_NOT_CAUGHT_UP',
+    cause: { code: 'RAFT_NODE_IDENTITY_MISSING' },
+  });
 });
