@@ -78,8 +78,11 @@ export class LeaderWait {
     const { voters } = this.#loop.members;
     if (voters.length === 0)
       return `; node ${raft.id} is not a member yet, or no leader has reached it since it was added`;
-    const away = voters.filter((id) => id !== raft.id && network?.isConnected(id) !== true).join(', ');
-    return away && `; of the voters ${voters.join(', ')}, node ${raft.id} is not connected to ${away}`;
+    const away = voters.filter((id) => id !== raft.id && network?.isConnected(id) !== true);
+    if (away.length === 0) return '';
+    const [duplicate] = away.flatMap((id) => network?.duplicateAt(id) ?? []);
+    const cause = duplicate === undefined ? '' : ` (${duplicate.detail})`;
+    return `; of the voters ${voters.join(', ')}, node ${raft.id} is not connected to ${away.join(', ')}${cause}`;
   }
 
   #reachesLeader(): boolean {

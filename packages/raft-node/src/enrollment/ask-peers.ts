@@ -26,11 +26,11 @@ export interface AskPeersOptions {
  * because a connection as a peer would replace that of a running node with the same id.
  */
 export async function askPeers(
-  settings: EnrollmentSettings,
+  currentSettings: () => EnrollmentSettings,
   dependencies: EnrollmentDependencies,
   { address, outsiders, signal, onProblem }: AskPeersOptions,
 ): Promise<Admission | 'bootstrap'> {
-  const { clusterId, nodeId: from, peers, members } = settings;
+  const { clusterId, nodeId: from, peers, members } = currentSettings();
   const configured = Object.entries(peers).map(([id, at]) => [Number(id), at] as const);
   const run = randomUuid(dependencies.random);
   let previous: Round = new Map();
@@ -43,7 +43,7 @@ export async function askPeers(
     const round = Array.from(contacts, async ([to, at]) => {
       const isVacant = isVacantFor(to, previous);
       const request: EnrollRequest = { type: 'enroll', clusterId, from, to, address, run, isVacant };
-      return [to, await askPeer(settings, dependencies, { at, request, signal })] as const;
+      return [to, await askPeer(currentSettings(), dependencies, { at, request, signal })] as const;
     });
     const responses = new Map(await Promise.all(round));
     const decision = decide(members, responses, outsiders.veto);

@@ -6,6 +6,7 @@ import {
   fallbackTo,
   replaceFile,
   reportIfProgrammingError,
+  type TlsCredentials,
   toError,
 } from '@streambus/runtime';
 import type { Asker, Transport } from '@streambus/transport';
@@ -38,7 +39,7 @@ const promotionRetryMs = 250;
  * 3. An admitted node begins in its leader's term, and abstains until its log has that entry (`FoundingGuard`).
  */
 export class Enrollment implements StartGate {
-  readonly #settings: EnrollmentSettings;
+  #settings: EnrollmentSettings;
   readonly #dependencies: EnrollmentDependencies;
   readonly #report: ReportProblem;
   /** Exists from the admission to the promotion, so that a restart resumes the one and undoes no later demotion. */
@@ -81,6 +82,11 @@ export class Enrollment implements StartGate {
     this.#listening.resolve({ address, outsiders });
   }
 
+  onCredentialsReloaded(credentials: TlsCredentials): void {
+    const { tls } = this.#settings;
+    this.#settings = { ...this.#settings, tls: tls && { ...tls, credentials } };
+  }
+
   async respond(bytes: Uint8Array, asker: Asker): Promise<Uint8Array> {
     const request = decodeRequest(bytes);
     if (request === undefined) return encode(wait('it cannot read the request'));
@@ -103,7 +109,7 @@ export class Enrollment implements StartGate {
     if (listening === undefined) throw signal.reason;
     const onProblem = (problem: string): void => this.#setProblem(problem);
     const start = await this.#warnIfSlow(
-      askPeers(this.#settings, this.#dependencies, { ...listening, signal, onProblem }),
+      askPeers(() => this.#settings, this.#dependencies, { ...listening, signal, onProblem }),
     );
     if (start === 'bootstrap') {
       logger.info({ voters: this.#settings.members }, 'all peers are new, so this node founds the cluster with them');

@@ -109,6 +109,6 @@ export function invalidOptions(message: string): RaftNodeError {
 }
 
 export function removedError(nodeId: number, clusterId: string): RaftNodeError {
-  const remedy = "stop it; to add it again, start it on an empty directory with whenEmpty 'join'";
+  const remedy = "stop it; to add it again, start it on an empty directory with whenEmpty 'join' or 'enroll'";
   return new RaftNodeError('RAFT_NODE_REMOVED', `node ${nodeId} was removed from cluster "${clusterId}": ${remedy}`);
 }

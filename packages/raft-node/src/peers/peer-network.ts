@@ -73,6 +73,8 @@ export class PeerNetwork {
    * node runs.
    */
   readonly #failures = new Map<NodeId, PeerFailure>();
+  /** The disconnected peers whose latest handshake failed because two processes have one id. */
+  readonly #duplicates = new Map<NodeId, PeerFailure>();
   /** By peer, the channels whose overflow was reported, until they have room again. */
   readonly #overflowed = new Map<NodeId, Set<string>>();
   /** Each ends a registration with the transport. A user's own transport may return anything from `receive`. */
@@ -103,9 +105,12 @@ export class PeerNetwork {
     const unsubscribe = transport.subscribe({
       onPeerUp: ({ id }) => {
         connected.add(id);
+        this.#duplicates.delete(nodeId(id));
         this.#failures.delete(nodeId(id));
       },
       onConnectFailed: (id, failure) => {
+        if (failure.failure === 'duplicate-node') this.#duplicates.set(nodeId(id), failure);
+        else this.#duplicates.delete(nodeId(id));
         if (connected.has(id)) return;
         this.#failures.set(nodeId(id), failure);
         this.#running?.handlers.onConnectFailed(nodeId(id), failure);
@@ -175,6 +180,11 @@ export class PeerNetwork {
   /** The peers that could not be connected yet, and the latest reason for each. */
   get failures(): ReadonlyMap<NodeId, PeerFailure> {
     return this.#failures;
+  }
+
+  /** A node that was replaced while it was frozen learns of that only in this way. */
+  duplicateAt(id: NodeId): PeerFailure | undefined {
+    return this.#duplicates.get(id);
   }
 
   /** Frees the channels for another node. Can also be called on a node that never ran. */

@@ -121,6 +121,7 @@ export async function startNode(
     },
     ports,
   );
+  if (enrollment !== undefined) shareReloadedCredentials(transport, enrollment);
   const parts = { clock, random, disk, logger, stateMachine, observer, network: { transport, channels } };
   const admits = (from: number): boolean => !addressExchangeOf(node).isExcluded(from);
   const messenger = ownChannels && createMessenger(transport, ownChannels, { clock, logger, admits });
@@ -156,6 +157,15 @@ export async function startNode(
     throw thrown;
   }
   return node;
+}
+
+/** One-off requests do not go through the transport, which never hands out its private key. */
+function shareReloadedCredentials(transport: Transport, enrollment: Enrollment): void {
+  const reload = transport.reloadCredentials.bind(transport);
+  transport.reloadCredentials = (credentials) => {
+    reload(credentials);
+    enrollment.onCredentialsReloaded(credentials);
+  };
 }
 
 class NodeWithTransport extends Replica implements StartedRaftNode {

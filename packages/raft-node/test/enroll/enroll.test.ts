@@ -1,4 +1,4 @@
-import { defineTable, type StartedRaftNode, startStore } from '@streambus/raft-node';
+import { defineTable, forceNewCluster, type StartedRaftNode, startStore } from '@streambus/raft-node';
 import { DiskError } from '@streambus/runtime';
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
@@ -79,7 +79,7 @@ describe('founding', () => {
     await untilVoter(world, await start(world, 3));
   });
 
-  it('is not repeated by a wiped majority', async () => {
+  it('is not repeated by a wiped majority, which joins the survivor after forceNewCluster', async () => {
     await using world = await found();
     for (const id of [1, 2]) await world.wipe(id);
     world.partition([3]);
@@ -88,6 +88,12 @@ describe('founding', () => {
     await expectToWait(world, two, 'node 3: 127.0.0.1:7003 does not respond');
     world.partition([]);
     await expectToWait(world, two, 'node 3: it belongs to a cluster, and knows no leader');
+    await world.stop(3);
+    const options = { clusterId: 'test', nodeId: 3, directory: '/raft', lostMembers: [1, 2] };
+    await until(world, forceNewCluster(options, { clock: world.clock, disk: world.diskOf(3) }));
+    await start(world, 3);
+    for (const id of [1, 2]) await untilVoter(world, world.process(id).node);
+    expect(world.process(2).entries()).toEqual(['kept']);
   });
 
   it('is not repeated by wiped peers, which join the members that their cluster has gained', async () => {
@@ -220,6 +226,16 @@ describe('joining', () => {
     expect([statusOf(world, 1).lastIndex, twin.status().phase]).toEqual([lastIndex, 'starting']);
   });
 
+  it('tells the callers of a node that was replaced during its isolation why it is not connected', async () => {
+    await using world = await found();
+    world.partition([3]);
+    await untilVoter(world, await start(world, 9, { nodeId: 3, peers: { ...peersOf(1, 2), 3: addressAt(7009) } }));
+    world.partition([]);
+    await world.clock.advance(6000);
+    const proposal = world.process(3).node.propose(encode('never'));
+    await expect(until(world, proposal)).rejects.toThrow('another process of node 3 is connected');
+  });
+
   it('waits for a leader that has the option', async () => {
     await using world = await found([1, 2], () => ({ whenEmpty: 'bootstrap' }));
     const node = await start(world, 3);
@@ -251,6 +267,15 @@ describe('authentication', () => {
     ['tls.certificateName failed: unknown id', { tls: { ...certified(3).tls, certificateName }, peers: peersOf(2, 3) }],
     ['its admitsUnknown refuses node 4', { ...certified(4), nodeId: 4, peers: peersOf(1, 4) }],
   ];
+
+  it('uses credentials that were reloaded while the node waits', async () => {
+    await using world = await found([1, 2], certified);
+    const credentials = createCertificateAuthority({ name: 'Other CA' }).issue({ names: ['node-3'] });
+    const node = await start(world, 3, { tls: { credentials } });
+    await expectToWait(world, node, 'certificate');
+    node.transport.reloadCredentials(certified(3).tls.credentials);
+    await untilVoter(world, node);
+  });
 
   it('requires the clusterId, the certificate names of both sides, and admitsUnknown', async () => {
     await using world = await found([1, 2], (id) => ({ ...certified(id), admitsUnknown: (node) => node.id === 3 }));
