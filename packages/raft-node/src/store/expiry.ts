@@ -52,15 +52,18 @@ export function startExpiry(dependencies: ExpiryDependencies): void {
 class Sweeper {
   readonly #dependencies: ExpiryDependencies;
   readonly #signal: AbortSignal;
+  readonly #graceMs: number;
+  readonly #outageMs: number;
   readonly #cutoff: ExpiryCutoff;
   readonly #sweeps = new Map<IndexedTable, AsyncIterator<void>>();
 
   constructor(dependencies: ExpiryDependencies, signal: AbortSignal) {
     const { expiryGraceMs = defaultGraceMs, electionTimeoutTicks, tickIntervalMs } = dependencies.settings;
-    const outageMs = sweepIntervalMs + electionTimeoutTicks * tickIntervalMs;
+    this.#graceMs = expiryGraceMs;
+    this.#outageMs = sweepIntervalMs + electionTimeoutTicks * tickIntervalMs;
     this.#dependencies = dependencies;
     this.#signal = signal;
-    this.#cutoff = new ExpiryCutoff(dependencies.clock, expiryGraceMs, outageMs);
+    this.#cutoff = new ExpiryCutoff(dependencies.clock, expiryGraceMs, this.#outageMs);
   }
 
   /** The tables take turns with one batch each, so a long sweep neither delays the others nor shares a turn with them. */
@@ -68,12 +71,31 @@ class Sweeper {
     const { clock } = this.#dependencies;
     for (;;) {
       if (this.#sweeps.size === 0) await delay(clock, sweepIntervalMs, this.#signal);
+      await this.#untilCommitted();
       this.#beginSweeps();
       const untilMs = clock.monotonicMs() + sweepIntervalMs;
       while (this.#sweeps.size > 0 && clock.monotonicMs() < untilMs) {
         for (const [table, sweep] of this.#sweeps) if ((await sweep.next()).done) this.#sweeps.delete(table);
       }
     }
+  }
+
+  /** Renewals fail while the log does not commit, whatever the cause. To the cutoff, a long wait is an outage. */
+  async #untilCommitted(): Promise<void> {
+    const { node } = this.#dependencies;
+    const { lastIndex } = node.status();
+    await node.waitFor(({ applied }) => applied >= lastIndex, { signal: this.#signal });
+  }
+
+  /**
+   * A deletion that is logged during an outage would commit at its end, before any renewal. An idle log does not show an
+   * outage, so this tries a write. If that stalls, the rows may have become due during the outage.
+   */
+  async #untilWritable(): Promise<void> {
+    const { transactor, clock } = this.#dependencies;
+    const startMs = clock.monotonicMs();
+    await transactor.writeBarrier({ signal: this.#signal });
+    if (clock.monotonicMs() - startMs > this.#outageMs) await delay(clock, this.#graceMs, this.#signal);
   }
 
   #beginSweeps(): void {
@@ -88,7 +110,7 @@ class Sweeper {
 
   /** Deletes the rows that are due at its first step, one batch in each step. */
   async *#sweep(table: IndexedTable, expiry: TableIndex): AsyncGenerator<void, void, void> {
-    const { node, indexer, transactor, clock } = this.#dependencies;
+    const { indexer, transactor, clock } = this.#dependencies;
     const wait = { signal: this.#signal };
     await indexer.catchUp();
     this.#signal.throwIfAborted();
@@ -103,8 +125,7 @@ class Sweeper {
     };
     const entries = table.currentEntries(expiry);
     if (entries.scan(due).next().done) return;
-    // A leader that is cut off must not log deletions: they would commit if it were elected again.
-    await node.readBarrier(wait);
+    await this.#untilWritable();
     for (const batch of this.#batches(table, entries.scan(due))) {
       try {
         await transactor.transact((tx) => {

@@ -14,9 +14,12 @@ export class LeaderProbe {
   readonly #node: RaftNode;
   readonly #clock: Clock;
   readonly #electionTimeoutMs: number;
-  readonly #listeners = new Set<(failure: Error) => void>();
+  readonly #listeners = new Set<() => void>();
   #timer: Timer | undefined;
   #isProbing = false;
+  /** These two outlast the listeners, because a watcher listens only between its steps. */
+  #dueMs = 0;
+  #failure: Error | undefined;
 
   constructor(node: RaftNode, clock: Clock, electionTimeoutMs: number) {
     this.#node = node;
@@ -29,6 +32,7 @@ export class LeaderProbe {
     const timeoutMs = deadlineElectionTimeouts * this.#electionTimeoutMs;
     try {
       await withDeadline(this.#clock, { timeoutMs }, (wait) => this.#node.readBarrier(wait));
+      this.#failure = undefined;
       return undefined;
     } catch (cause) {
       if (!(cause instanceof RaftNodeError) || cause.code !== 'RAFT_NODE_ABORTED') return toError(cause);
@@ -37,29 +41,42 @@ export class LeaderProbe {
     }
   }
 
+  /** Begins a check if one is due. @returns the failure of the last one */
+  poll(): Error | undefined {
+    if (!this.#isProbing && this.#clock.monotonicMs() >= this.#dueMs) void this.#probe();
+    return this.#failure;
+  }
+
   /** Checks periodically while there are listeners. @returns a function that removes this one */
-  onFailure(listener: (failure: Error) => void): () => void {
+  onFailure(listener: () => void): () => void {
     this.#listeners.add(listener);
     this.#schedule();
     return () => {
       this.#listeners.delete(listener);
-      if (this.#listeners.size > 0) return;
-      this.#timer?.cancel();
-      this.#timer = undefined;
+      if (this.#listeners.size === 0) this.#cancelTimer();
     };
   }
 
   #schedule(): void {
     if (this.#isProbing || this.#listeners.size === 0) return;
-    this.#timer ??= this.#clock.setTimer(this.#electionTimeoutMs, () => void this.#probe());
+    this.#timer ??= this.#clock.setTimer(
+      Math.max(0, this.#dueMs - this.#clock.monotonicMs()),
+      () => void this.#probe(),
+    );
+  }
+
+  #cancelTimer(): void {
+    this.#timer?.cancel();
+    this.#timer = undefined;
   }
 
   async #probe(): Promise<void> {
-    this.#timer = undefined;
+    this.#cancelTimer();
     this.#isProbing = true;
-    const failure = await this.check();
+    this.#failure = await this.check();
     this.#isProbing = false;
-    if (failure !== undefined) for (const listener of this.#listeners) listener(failure);
+    this.#dueMs = this.#clock.monotonicMs() + this.#electionTimeoutMs;
+    if (this.#failure !== undefined) for (const listener of this.#listeners) listener();
     this.#schedule();
   }
 }

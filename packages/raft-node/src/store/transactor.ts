@@ -103,8 +103,14 @@ export class Transactor {
       }
     } finally {
       this.#slots.release();
-      if (call.hasClaim) this.#releaseClaim(id);
+      // This releases the claim. If it is lost, the claim expires.
+      if (call.hasClaim) this.#commitEmpty(id, {}).catch(fallbackTo(undefined));
     }
+  }
+
+  /** Resolves when a majority has written an entry. A read barrier also succeeds while their disks are full. */
+  async writeBarrier(wait: Wait): Promise<void> {
+    await this.#commitEmpty(++this.#lastId, wait);
   }
 
   get #committed(): Rows {
@@ -216,8 +222,8 @@ export class Transactor {
     return draft.writes.length === 0 ? draft : undefined;
   }
 
-  /** An empty transaction always commits. If it is lost, the claim expires. */
-  #releaseClaim(id: number): void {
+  /** An empty transaction never conflicts. */
+  #commitEmpty(id: number, wait: Wait): Promise<unknown> {
     const entry = {
       origin: this.#settings.nodeId,
       id,
@@ -226,7 +232,7 @@ export class Transactor {
       digest: '',
       writes: [],
     };
-    this.#node.proposeOnce(encodeEntry(entry)).catch(fallbackTo(undefined));
+    return this.#node.proposeOnce(encodeEntry(entry), wait);
   }
 
   #tooLarge({ reads, writes }: Draft<unknown>, bytes: number): RaftNodeError {

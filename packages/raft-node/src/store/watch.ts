@@ -37,6 +37,7 @@ export function watchTable<Value>(
 
   function goesOn(): boolean {
     if (!isWanted() || !isRunning(node)) return false;
+    if (requireLeader) leaderFailure ??= leader.poll();
     if (leaderFailure !== undefined) throw leaderFailure;
     return true;
   }
@@ -68,7 +69,7 @@ export function watchTable<Value>(
         if (type === 'failed' || type === 'removed' || (type === 'leader' && node.status().phase === 'stopped')) wake();
       }),
     ];
-    if (requireLeader) releases.push(leader.onFailure(onLeaderChecked));
+    if (requireLeader) releases.push(leader.onFailure(() => wake()));
     return untilWoken(() => {
       seen = rowsIn(beforeChange ?? machine.tables);
       for (const release of releases) release();

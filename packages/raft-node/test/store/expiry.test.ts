@@ -79,6 +79,28 @@ it('gives owners ten seconds after a restart', async () => {
   expect(cluster.store(1).local.list(holds)).toEqual([]);
 });
 
+it.each([
+  { log: 'idle', lifetimeMs: 500 },
+  { log: 'stalled', lifetimeMs: 500 },
+  { log: 'stalled', lifetimeMs: 2500 },
+])("gives owners time after the followers' disks have hung: %j", async ({ log, lifetimeMs }) => {
+  await using cluster = await startTestStores({ tables, expiryGraceMs: 1500 });
+  const { clock } = cluster;
+  const leader = await cluster.leader();
+  const store = cluster.store(leader);
+  await clock.advance(1500);
+  await clock.until(store.transact((tx) => tx.set(holds, 'a', { untilMs: clock.wallTimeMs() + lifetimeMs })));
+  const resumes = cluster.living.filter(({ id }) => id !== leader).map((member) => member.stallDisk());
+  const write = log === 'stalled' && store.transact((tx) => tx.delete(holds, 'b'));
+  await clock.advance(2000);
+  for (const resume of resumes) resume();
+  await clock.advance(1400);
+  await write;
+  expect(store.local.list(holds)).toHaveLength(1);
+  await clock.advance(400);
+  expect(store.local.list(holds)).toEqual([]);
+});
+
 it('holds the cutoff after a stall or a step of the clock, but not forever', () => {
   let [nowMs, stepMs] = [0, 0];
   const cutoff = new ExpiryCutoff({ monotonicMs: () => nowMs, wallTimeMs: () => nowMs + stepMs }, 20, 10);

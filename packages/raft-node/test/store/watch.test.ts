@@ -1,7 +1,8 @@
 import { defineTable, type Row } from '@streambus/raft-node';
 import { startTestStores } from '@streambus/raft-node/testing';
+import { delay } from '@streambus/runtime';
 import { createSeededRandom } from '@streambus/runtime/testing';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import * as z from 'zod/mini';
 
 const numbers = defineTable<number>({ name: 'numbers' });
@@ -93,6 +94,32 @@ it.each(['leader', 'follower', 'learner'])(
     const first = watch(isolated).next();
     cluster.hub.healAll();
     for (const step of [change, first]) expect([...(await clock.until(step)).value]).toEqual([{ key: 'a', value: 1 }]);
+  },
+);
+
+it.each([0, 700])(
+  'with requireLeader, fails on a lagging node whose steps keep coming and take %i ms',
+  async (stepMs) => {
+    await using cluster = await startTestStores({ size: 1, storage: 'memory' });
+    const [{ clock }, store] = [cluster, cluster.store(1)];
+    const steps = store.watch(numbers, { requireLeader: true });
+    await clock.until(steps.next());
+    const { node } = cluster.member(1);
+    vi.spyOn(node, 'readBarrier').mockImplementation(
+      async (options) => (await node.waitFor(() => false, options)) as never,
+    );
+    let failure: unknown;
+    const consume = async (): Promise<void> => {
+      for await (const _ of steps) await delay(clock, stepMs);
+    };
+    consume().catch((thrown: unknown) => {
+      failure = thrown;
+    });
+    for (let value = 0; value < 18; value++) {
+      await clock.until(store.transact((tx) => tx.set(numbers, 'a', value)));
+      await clock.advance(300);
+    }
+    expect(failure).toMatchObject({ code: 'RAFT_NODE_NOT_LEADER' });
   },
 );
 
