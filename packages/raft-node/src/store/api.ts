@@ -6,8 +6,9 @@ import type { Table } from './table.ts';
 /** The options of `startRaftNode`, without a state machine. `maxProposalBytes` limits the size of a transaction. */
 export interface StartStoreOptions extends Omit<StartRaftNodeOptions, 'stateMachine'>, StoreTableOptions {
   /**
-   * This node refuses a transaction that would grow `status().bytes` beyond this, with `RAFT_NODE_STORAGE_FULL`. Those
-   * that do not grow it always pass. Concurrent transactions of other nodes can exceed the limit. Default: none.
+   * This node refuses a transaction whose rows would grow `bytes` plus `indexBytes` of `status()` beyond this, with
+   * `RAFT_NODE_STORAGE_FULL`. Those that do not grow `bytes` always pass. Index entries count once their rows are
+   * committed, so they can exceed the limit, as can concurrent transactions of other nodes. Default: none.
    */
   readonly maxBytes?: number | undefined;
 }
@@ -63,7 +64,9 @@ export interface StoreSize {
 
 /** One replica at the time of the call. `store.node.status()` has the state of Raft, and the waiting reads. */
 export interface StoreStatus extends StoreSize {
-  /** The `bytes` at which the node warns: a quarter of this process's heap limit (`--max-old-space-size`). */
+  /** The size of this node's indexes, including those for `expiresAt`. Absent if its `tables` define none. */
+  readonly indexBytes?: number;
+  /** The node warns when `bytes` plus `indexBytes` reach this: a quarter of the heap limit (`--max-old-space-size`). */
   readonly warningBytes: number;
   /** Calls of `transact` in progress, at most 1,024. */
   readonly runningTransactions: number;

@@ -22,6 +22,7 @@ export class IndexedTable {
   #pass: Iterator<void> | undefined;
   #finishedPasses = 0;
   #restores = 0;
+  #bytes = 0;
 
   constructor(definition: DefinedTable, machine: StoreMachine) {
     this.definition = definition;
@@ -66,8 +67,14 @@ export class IndexedTable {
   #reset(): void {
     this.#restores = this.#machine.restores;
     this.#entries.clear();
+    this.#setBytes(0);
     this.#indexed = TableRows.empty;
     this.#pass = undefined;
+  }
+
+  #setBytes(bytes: number): void {
+    this.#machine.addIndexBytes(bytes - this.#bytes);
+    this.#bytes = bytes;
   }
 
   *#passTo(target: TableRows): Generator<void, void, void> {
@@ -78,6 +85,9 @@ export class IndexedTable {
         yield;
       }
     }
+    let bytes = 0;
+    for (const entries of this.#entries.values()) bytes += entries.bytes;
+    this.#setBytes(bytes);
     this.#indexed = target;
     this.#finishedPasses++;
   }
@@ -88,7 +98,10 @@ export class IndexedTable {
       const row = this.#decoder(key, stored);
       for (const { index, sorter } of sorters) {
         const entry = row && index.entryOrFailure(key, row, (error) => this.report(index, error));
-        if (entry !== undefined) sorter.add(entry);
+        if (entry === undefined) continue;
+        sorter.add(entry);
+        // The heap may not last until the end of the build.
+        this.#setBytes(this.#bytes + entry.length);
       }
       yield;
     }

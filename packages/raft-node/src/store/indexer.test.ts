@@ -34,3 +34,19 @@ it('builds in several turns after a snapshot, and serves correct lookups meanwhi
   expect(indexer.catchUp()).toBeDefined();
   expect(view.list(table, { index: 'value', equals: 999 })).toEqual([{ key: '998', value: 999 }]);
 });
+
+it('warns during a build that outgrows the heap, and forgets the size of replaced indexes', async () => {
+  const table = defineTable({ name: 't', indexes: { long: () => 'x'.repeat(100) } });
+  const codes: string[] = [];
+  const clock = createManualClock();
+  const machine = new StoreMachine((_level, _message, { code }) => codes.push(code), 200_000);
+  const indexer = new Indexer({ status: () => ({ phase: 'running' }) } as RaftNode, machine, clock, [table]);
+  const writes = Array.from({ length: 1500 }, (_, at) => ({ table: 't', key: `${at}`, value: '0' }));
+  machine.restore(Buffer.concat([...snapshotPieces(withWrites(noTables, writes))]));
+  expect(codes).toEqual([]);
+  const built = indexer.catchUp();
+  expect(codes).toEqual(['SB_STORE_LARGE']);
+  machine.restore(Buffer.concat([...snapshotPieces(noTables)]));
+  await clock.until(built as Promise<void>);
+  expect(machine.indexBytes).toBe(0);
+});

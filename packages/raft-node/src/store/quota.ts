@@ -21,17 +21,18 @@ export class Quota {
   }
 
   /** @param withPending - `committed` with this node's pending writes, which may still fail */
-  admit(writes: readonly Write[], committed: Tables, withPending: Rows): Admission {
+  admit(writes: readonly Write[], committed: Tables, withPending: Rows, indexBytes: number): Admission {
     const growths = [growthOf(writes, rowsOf(committed)), growthOf(writes, withPending)];
     const [least, most] = [Math.min(...growths), Math.max(...growths)];
     if (most <= 0) return { verdict: 'fits', bytes: 0 };
-    let usedBytes = 0;
+    let usedBytes = indexBytes;
     for (const { bytes } of committed.values()) usedBytes += bytes;
     const freeBytes = Math.max(0, this.#maxBytes - usedBytes);
     if (this.#reservedBytes + most <= freeBytes) return { verdict: 'fits', bytes: most };
     const until = least <= freeBytes ? [...this.#reservations.keys()].at(-1) : undefined;
     if (until !== undefined) return { verdict: 'undecided', until };
-    const problem = `the store has ${usedBytes} bytes, and the transaction adds ${least}; maxBytes is ${this.#maxBytes}`;
+    const used = `${usedBytes} bytes${indexBytes > 0 ? ' with its indexes' : ''}`;
+    const problem = `the store has ${used}, and the transaction adds ${least}; maxBytes is ${this.#maxBytes}`;
     const error = new RaftNodeError('RAFT_NODE_STORAGE_FULL', `${problem}: delete rows, or raise it`);
     return { verdict: 'exceeds', error };
   }

@@ -36,6 +36,7 @@ export class StoreMachine implements StateMachine {
   #lastIndex = 0;
   #uncertifiedTerm = 0;
   #restores = 0;
+  #indexBytes = 0;
 
   constructor(report: ReportProblem = () => {}, heapLimitBytes: number = oldGenerationBytes()) {
     Object.assign(this, { [resumesAtCommit]: true });
@@ -46,6 +47,16 @@ export class StoreMachine implements StateMachine {
 
   get warningBytes(): number {
     return this.#sizeWarning.thresholdBytes;
+  }
+
+  /** The size of this node's indexes, which are not replicated but share the heap. */
+  get indexBytes(): number {
+    return this.#indexBytes;
+  }
+
+  addIndexBytes(change: number): void {
+    this.#indexBytes += change;
+    if (change > 0) this.#sizeWarning.onChanged(this.#tables, this.#indexBytes, change);
   }
 
   get skippedEntries(): number {
@@ -100,7 +111,7 @@ export class StoreMachine implements StateMachine {
     if (isCurrent) {
       const before = this.#tables;
       this.#tables = withWrites(this.#tables, entry.writes);
-      this.#sizeWarning.onChanged(this.#tables, data.length);
+      this.#sizeWarning.onChanged(this.#tables, this.#indexBytes, data.length);
       for (const write of entry.writes) this.#listeners.notify(write, before);
     }
     this.#onApplied?.(entry, isCurrent);
@@ -126,7 +137,7 @@ export class StoreMachine implements StateMachine {
         this.#tables = decoder.finish();
         this.#restores++;
         this.#isStoreCluster = true;
-        this.#sizeWarning.onChanged(this.#tables, Number.POSITIVE_INFINITY);
+        this.#sizeWarning.onChanged(this.#tables, this.#indexBytes, Number.POSITIVE_INFINITY);
         this.#listeners.notifyAll(before);
       },
     };

@@ -106,6 +106,7 @@ export function createStore<Node extends RaftNode>(
     },
     status: () => ({
       ...sizeOf(machine.tables),
+      ...(indexer.tables.size > 0 && { indexBytes: machine.indexBytes }),
       warningBytes: machine.warningBytes,
       ...transactor.calls,
       skippedEntries: machine.skippedEntries,

@@ -154,7 +154,8 @@ export class Transactor {
     if (entry.length > this.#settings.maxProposalBytes) {
       return this.#confirm(call, { ...attempt, writes: [], ending: { thrown: this.#tooLarge(attempt, entry.length) } });
     }
-    const admission = this.#quota?.admit(writes, this.#machine.tables, this.#pending.over(this.#committed));
+    const { tables, indexBytes } = this.#machine;
+    const admission = this.#quota?.admit(writes, tables, this.#pending.over(this.#committed), indexBytes);
     if (admission?.verdict === 'exceeds') return this.#refuseGrowth(call, attempt, admission.error);
     if (admission?.verdict === 'undecided') return allEnded([admission.until], call.wait).then(() => undefined);
     const delay = this.#delayOf(call, attempt);

@@ -36,3 +36,15 @@ it('allows replacement and deletion above the limit, and sees the room that anot
   await clock.until(lagging);
   expect(cluster.store(follower).status().bytes).toBe(200);
 });
+
+it('counts indexes, and the room that a deletion makes in them', async () => {
+  const tables = [defineTable<string>({ name: 'texts', indexes: { text: (row) => row } })];
+  await using cluster = await startTestStores({ size: 1, storage: 'memory', maxBytes: 500, tables });
+  const store = cluster.store(1);
+  const transact = (run: (tx: Transaction) => void) => cluster.clock.until(store.transact(run));
+  await transact(add(1));
+  await expect(transact(add(2))).rejects.toMatchObject(full);
+  expect(store.status()).toMatchObject({ bytes: 200, indexBytes: 201 });
+  await transact((tx) => tx.delete(texts, '1'));
+  await transact(add(2));
+});
