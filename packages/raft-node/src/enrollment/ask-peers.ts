@@ -77,7 +77,11 @@ async function askPeer(
     return decodeResponse(await ask(options, dependencies));
   } catch (thrown) {
     if (!(thrown instanceof TransportError)) throw thrown;
-    const lacksOption = thrown.message.includes('accepts no one-off requests');
-    return { type: 'failed', reason: lacksOption ? "it does not run with whenEmpty 'enroll'" : thrown.message };
+    return { type: 'failed', reason: describeFailure(thrown) };
   }
+}
+
+function describeFailure({ message, retriable }: TransportError): string {
+  if (message.includes('accepts no one-off requests')) return "it does not run with whenEmpty 'enroll'";
+  return retriable ? message : message.replace('does not respond', 'was reached, but the handshake failed');
 }

@@ -272,7 +272,7 @@ describe('authentication', () => {
     await using world = await found([1, 2], certified);
     const credentials = createCertificateAuthority({ name: 'Other CA' }).issue({ names: ['node-3'] });
     const node = await start(world, 3, { tls: { credentials } });
-    await expectToWait(world, node, 'certificate');
+    await expectToWait(world, node, 'the handshake failed: the certificate');
     node.transport.reloadCredentials(certified(3).tls.credentials);
     await untilVoter(world, node);
   });
