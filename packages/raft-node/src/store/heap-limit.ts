@@ -1,6 +1,6 @@
-import { totalmem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
 import { resourceLimits } from 'node:worker_threads';
+import { memoryLimitBytes } from '@streambus/runtime/node';
 
 const mebibyte = 1024 * 1024;
 
@@ -35,7 +35,7 @@ function ownHeap(): HeapConfiguration {
   return {
     limitBytes: getHeapStatistics().heap_size_limit,
     flags: [process.env['NODE_OPTIONS'], ...process.execArgv].join(' '),
-    memoryBytes: Math.min(totalmem(), process.constrainedMemory?.() || Number.POSITIVE_INFINITY),
+    memoryBytes: memoryLimitBytes(),
     workerOldMiB: resourceLimits?.maxOldGenerationSizeMb,
   };
 }

@@ -1,4 +1,5 @@
-import { type Deferred, defer } from '@streambus/runtime';
+import { defer } from '@streambus/runtime';
+import { abortable, type Wait } from './calls.ts';
 import type { AttemptId } from './condition.ts';
 import { digestOf } from './digest.ts';
 import type { Reads, Rows, Write } from './rows.ts';
@@ -9,27 +10,46 @@ interface PendingWrite extends Write {
   readonly attempt: PendingAttempt;
 }
 
-/** A proposed attempt of a transaction, whose outcome is not known yet. */
+/**
+ * A proposed attempt of a transaction, whose outcome is not known yet. It can last as long as an outage, so it must hold
+ * nothing of calls that have ended meanwhile.
+ */
 export class PendingAttempt {
   readonly writes: readonly PendingWrite[];
-  /** The attempts that have read its writes. */
-  readonly dependents: PendingAttempt[] = [];
+  /** The pending attempts that have read its writes. */
+  dependents: Set<PendingAttempt> | undefined;
+  /** Called at {@link end}. */
+  waiters: Set<() => void> | undefined;
   /** It has read the writes of an attempt that failed or is doomed, so it will probably conflict. */
   isDoomed = false;
-  #ended: Deferred<void> | undefined;
+  #sources: readonly PendingAttempt[];
 
-  constructor(writes: readonly Write[]) {
+  constructor(writes: readonly Write[], sources: readonly PendingAttempt[]) {
     this.writes = writes.map(({ table, key, value }) => ({ table, key, value, attempt: this }));
-  }
-
-  /** Resolves at {@link end}, which must not have been called yet. */
-  ended(): Promise<void> {
-    this.#ended ??= defer();
-    return this.#ended.promise;
+    this.#sources = sources;
+    for (const source of sources) source.dependents = (source.dependents ?? new Set()).add(this);
   }
 
   end(): void {
-    this.#ended?.resolve();
+    for (const source of this.#sources) source.dependents?.delete(this);
+    this.#sources = [];
+    for (const waiter of this.waiters ?? []) waiter();
+  }
+}
+
+/** @param attempts - distinct, and none has ended yet */
+export async function allEnded(attempts: readonly PendingAttempt[], wait: Wait): Promise<void> {
+  const { promise, resolve } = defer<void>();
+  let left = attempts.length;
+  const onEnded = (): void => {
+    if (--left === 0) resolve();
+  };
+  if (left === 0) resolve();
+  for (const attempt of attempts) attempt.waiters = (attempt.waiters ?? new Set()).add(onEnded);
+  try {
+    await abortable(promise, wait);
+  } finally {
+    for (const attempt of attempts) attempt.waiters?.delete(onEnded);
   }
 }
 
@@ -63,13 +83,12 @@ export class PendingWrites {
   }
 
   add(id: AttemptId, writes: readonly Write[], sources: readonly PendingAttempt[]): PendingAttempt {
-    const attempt = new PendingAttempt(writes);
+    const attempt = new PendingAttempt(writes, sources);
     this.#attempts.set(attempt, id);
     for (const write of attempt.writes) {
       this.#layer.add(write);
       this.entries.add(write);
     }
-    for (const source of sources) source.dependents.push(attempt);
     return attempt;
   }
 
@@ -79,11 +98,11 @@ export class PendingWrites {
       this.#layer.remove(write);
       this.entries.remove(write);
     }
-    const doomed = isCommitted ? [] : [...attempt.dependents];
+    const doomed = isCommitted ? [] : [...(attempt.dependents ?? [])];
     for (let next = doomed.pop(); next !== undefined; next = doomed.pop()) {
       if (next.isDoomed) continue;
       next.isDoomed = true;
-      doomed.push(...next.dependents);
+      doomed.push(...(next.dependents ?? []));
     }
     attempt.end();
   }

@@ -10,7 +10,7 @@ import { digestOf } from './digest.ts';
 import { encodeEntry, type StoreEntry } from './entry.ts';
 import { ErasureWarning } from './erasure-warning.ts';
 import type { Indexer } from './indexer.ts';
-import { type PendingAttempt, PendingWrites } from './pending-writes.ts';
+import { allEnded, type PendingAttempt, PendingWrites } from './pending-writes.ts';
 import { Quota } from './quota.ts';
 import { type Rows, rowsOf } from './rows.ts';
 import { Slots } from './slots.ts';
@@ -241,8 +241,4 @@ export class Transactor {
     const limit = `it must have at most ${this.#settings.maxProposalBytes} (maxProposalBytes)`;
     return new RaftNodeError('RAFT_NODE_TOO_LARGE', `the transaction has ${bytes} bytes in ${parts}; ${limit}`);
   }
-}
-
-function allEnded(attempts: readonly PendingAttempt[], wait: Wait): Promise<unknown> {
-  return abortable(Promise.all(attempts.map((attempt) => attempt.ended())), wait);
 }

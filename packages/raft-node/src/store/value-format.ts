@@ -39,7 +39,12 @@ const presentRule: Rule = [(value) => value !== undefined, 'a value, synchronous
 
 export function codecFormat(codec: TableCodec<unknown>): ValueFormat {
   return {
-    encode: (value) => asBuffer(checkResult('codec.encode', codec.encode(value), is.bytes)).toString('latin1'),
+    encode(value) {
+      const stored = asBuffer(checkResult('codec.encode', codec.encode(value), is.bytes)).toString('latin1');
+      // A codec may encode a missing value without noticing, and one unreadable row fails every `list`.
+      if (value === undefined || value === null) this.decode(stored);
+      return stored;
+    },
     decode(stored) {
       // Not from Node's pool, so that a codec can use the whole `buffer` of the bytes.
       const bytes = Buffer.alloc(stored.length, stored, 'latin1');
@@ -139,7 +144,7 @@ const validationRule: Rule = [isObject, 'its result synchronously'];
 function validated(schema: TableSchema<unknown>, value: unknown): unknown {
   const returned = schema['~standard'].validate(value);
   const result = checkResult('the schema', returned, validationRule) as TableSchemaResult<unknown>;
-  if (result.issues === undefined) return checkResult('the schema', result.value, presentRule);
+  if (!result.issues) return checkResult('the schema', result.value, presentRule);
   const problems = result.issues.map(({ message, path = [] }) => {
     const names = path.map((part) => String(typeof part === 'object' ? part.key : part));
     return `${['value', ...names].join('.')}: ${message}`;

@@ -171,6 +171,23 @@ describe('values', () => {
     expect(alone.store.local.get(anything, 'key')).toStrictEqual({ zero: 0 });
   });
 
+  it('can be missing only if the codec reads that back', async () => {
+    await using alone = await startAlone();
+    const encode = (value: unknown) => Buffer.from(`${value}`);
+    const table = defineTable({ name: 'a', codec: { encode, decode: (bytes): unknown => JSON.parse(`${bytes}`) } });
+    await alone.transact((tx) => tx.set(table, 'a', null));
+    await expect(alone.transact((tx) => tx.set(table, 'b', undefined))).rejects.toThrow('cannot set key "b"');
+    expect(alone.store.local.list(table)).toEqual([{ key: 'a', value: null }]);
+  });
+
+  it('can have a schema whose issues are null', async () => {
+    await using alone = await startAlone();
+    const validate = (value: unknown) => ({ value, issues: null as never });
+    const table = defineTable<unknown>({ name: 'a', schema: { '~standard': { validate } } });
+    await alone.transact((tx) => tx.set(table, 'a', 1));
+    expect(alone.store.local.get(table, 'a')).toBe(1);
+  });
+
   it('can have a codec, whose bytes may be empty', async () => {
     await using alone = await startAlone();
     const blobs = defineTable<Uint8Array>({
