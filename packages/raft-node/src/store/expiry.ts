@@ -18,6 +18,13 @@ const sweepIntervalMs = 100;
 const maxBatchRows = 48;
 const maxBatchValueBytes = 128 * 1024;
 
+/** A quarter of the transactions that a node runs at a time. */
+const maxRoundBatches = 256;
+
+/** A round gets one more batch for each such part of the time that the last one took, up to a limit. */
+const latencyPerBatchMs = 20;
+const maxLatencyBatches = 8;
+
 /** Upper bounds of an entry's bytes besides names and keys. */
 const entryOverheadBytes = 64;
 const rowOverheadBytes = 16;
@@ -66,7 +73,7 @@ class Sweeper {
     this.#cutoff = new ExpiryCutoff(dependencies.clock, expiryGraceMs, this.#outageMs);
   }
 
-  /** The tables take turns with one batch each, so a long sweep neither delays the others nor shares a turn with them. */
+  /** The tables take turns with one round each, so a long sweep neither delays the others nor shares a turn with them. */
   async run(): Promise<never> {
     const { clock } = this.#dependencies;
     for (;;) {
@@ -108,7 +115,7 @@ class Sweeper {
     }
   }
 
-  /** Deletes the rows that are due at its first step, one batch in each step. */
+  /** Deletes the rows that are due at its first step, one round of concurrent batches in each step. */
   async *#sweep(table: IndexedTable, expiry: TableIndex): AsyncGenerator<void, void, void> {
     const { indexer, transactor, clock } = this.#dependencies;
     const wait = { signal: this.#signal };
@@ -119,24 +126,38 @@ class Sweeper {
       before: startingWith(encodeValue(this.#cutoff.advance())).before ?? '',
     };
     const { definition, rows } = table;
-    const deleteIfDue = (tx: Transaction, key: string): void => {
+    const isDue = (tx: Transaction, key: string): boolean => {
       const entry = expiry.entryOrFailure(key, () => tx.get(definition, key));
-      if (entry !== undefined && entry >= due.from && entry < due.before) tx.delete(definition, key);
+      return entry !== undefined && entry >= due.from && entry < due.before;
+    };
+    /** The table's size if only this sweep had written since the last round began. */
+    let expectedRows = rows.count;
+    const deleteBatch = async (keys: readonly string[]): Promise<void> => {
+      try {
+        const deleted = await transactor.transact((tx) => {
+          const dueKeys = keys.filter((key) => isDue(tx, key));
+          for (const key of dueKeys) tx.delete(definition, key);
+          return dueKeys.length;
+        }, wait);
+        expectedRows -= deleted;
+      } catch (cause) {
+        // A single key that is too long must not hold up the rows behind it.
+        if (!(cause instanceof RaftNodeError && cause.code === 'RAFT_NODE_TOO_LARGE')) throw cause;
+        table.report(expiry, new Error(`its key is too long to be deleted: ${cause.message}`, { cause }));
+      }
+      this.#cutoff.advance();
     };
     const entries = table.currentEntries(expiry);
     if (entries.scan(due).next().done) return;
     await this.#untilWritable();
-    for (const batch of this.#batches(table, entries.scan(due))) {
-      try {
-        await transactor.transact((tx) => {
-          for (const entry of batch) deleteIfDue(tx, keyOfEntry(entry));
-        }, wait);
-      } catch (thrown) {
-        // A single key that is too long must not hold up the rows behind it.
-        if (!(thrown instanceof RaftNodeError && thrown.code === 'RAFT_NODE_TOO_LARGE')) throw thrown;
-        table.report(expiry, new Error(`its key is too long to be deleted: ${thrown.message}`, { cause: thrown }));
-      }
-      this.#cutoff.advance();
+    const batches = this.#batches(table, entries.scan(due));
+    for (let roundMs = 0; ; ) {
+      const round = takeRound(batches, table.rows.count - expectedRows, roundMs);
+      if (round.length === 0) break;
+      const startMs = clock.monotonicMs();
+      expectedRows = table.rows.count;
+      await Promise.all(round.map(deleteBatch));
+      roundMs = clock.monotonicMs() - startMs;
       await nextTurn(clock);
       yield;
     }
@@ -150,20 +171,36 @@ class Sweeper {
 
   *#batches(table: IndexedTable, entries: Iterable<readonly [string, string]>): Generator<string[]> {
     const maxBytes = this.#dependencies.settings.maxProposalBytes - entryOverheadBytes;
-    let batch = { entries: [] as string[], bytes: 0, valueBytes: 0 };
+    let batch = { keys: [] as string[], bytes: 0, valueBytes: 0 };
     for (const [entry] of entries) {
       const key = keyOfEntry(entry);
       // The transaction names each row twice, as a read and as a write.
       const bytes = 2 * Buffer.byteLength(table.definition.name + key) + rowOverheadBytes;
-      const isFull = batch.entries.length === maxBatchRows || batch.valueBytes >= maxBatchValueBytes;
-      if (isFull || (batch.entries.length > 0 && batch.bytes + bytes > maxBytes)) {
-        yield batch.entries;
-        batch = { entries: [], bytes: 0, valueBytes: 0 };
+      const isFull = batch.keys.length === maxBatchRows || batch.valueBytes >= maxBatchValueBytes;
+      if (isFull || (batch.keys.length > 0 && batch.bytes + bytes > maxBytes)) {
+        yield batch.keys;
+        batch = { keys: [], bytes: 0, valueBytes: 0 };
       }
-      batch.entries.push(entry);
+      batch.keys.push(key);
       batch.bytes += bytes;
       batch.valueBytes += table.rows.get(key)?.length ?? 0;
     }
-    yield batch.entries;
+    yield batch.keys;
   }
+}
+
+/**
+ * One batch at a time keeps turns short, but falls behind concurrent writers and on slow links. So a round has twice as
+ * many rows as were added since the last one, and grows with the latency.
+ */
+function takeRound(batches: Iterator<string[]>, addedRows: number, lastRoundMs: number): string[][] {
+  const minBatches = 1 + Math.min(Math.floor(lastRoundMs / latencyPerBatchMs), maxLatencyBatches);
+  const round: string[][] = [];
+  for (let rows = 0; round.length < minBatches || (rows < 2 * addedRows && round.length < maxRoundBatches); ) {
+    const batch = batches.next();
+    if (batch.done) break;
+    round.push(batch.value);
+    rows += batch.value.length;
+  }
+  return round;
 }

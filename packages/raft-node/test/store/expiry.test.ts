@@ -47,6 +47,17 @@ it('deletes a row on time while another table has a long sweep', async () => {
   expect(store.status().rows).toBe(0);
 });
 
+it('keeps up with writers that add many batches in each round trip', async () => {
+  const options = { size: 2, storage: 'memory', messageDelayMs: 9, maxProposalBytes: 1024 } as const;
+  await using cluster = await startTestStores({ ...options, tables, expiryGraceMs: 0 });
+  const { clock } = cluster;
+  const store = cluster.store(await cluster.leader());
+  // Each of these keys fills a batch.
+  const add = (key: string) => store.transact((tx) => tx.set(holds, key.padEnd(300), { untilMs: clock.wallTimeMs() }));
+  for (let trip = 0; trip < 60; trip++) await clock.until(Promise.all([...'abc'].map((key) => add(key + trip))));
+  expect(store.local.list(holds).filter(({ value }) => (value.untilMs ?? 0) < clock.wallTimeMs() - 500)).toEqual([]);
+});
+
 it('never deletes a renewed row, whenever the renewal meets the sweep', async () => {
   await using cluster = await startIndexedCluster({ tables, expiryGraceMs: 0 });
   const { clock } = cluster;

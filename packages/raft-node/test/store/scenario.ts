@@ -141,7 +141,7 @@ class Scenario {
       () => this.#heal(),
       () => this.#transfer(),
       () => this.#replace(),
-      ...(this.#isIndexed ? [() => this.#renewDuringSweep()] : []),
+      ...(this.#isIndexed ? [() => this.#renewDuringSweep(), () => this.#stallFollowers()] : []),
     ];
     for (let step = 0; step < steps; step++) {
       await this.#load(callsPerStep);
@@ -173,6 +173,16 @@ class Scenario {
       this.#calls.push(this.#workload.renew(this.#application(this.#pick(living).id), clock.wallTimeMs()));
       await clock.advance(intervalMs);
     }
+  }
+
+  /** The leader stays and serves reads, but commits nothing. */
+  async #stallFollowers(): Promise<void> {
+    const { clock, living } = this.#cluster;
+    this.#note('stall');
+    const resumes = living.filter(({ node }) => node.status().role !== 'leader').map((member) => member.stallDisk());
+    await this.#load(callsPerStep / 3);
+    await clock.advance(1.5 * timing.tickIntervalMs * timing.electionTimeoutTicks);
+    for (const resume of resumes) resume();
   }
 
   async #kill(): Promise<void> {
