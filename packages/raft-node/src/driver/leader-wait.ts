@@ -74,8 +74,11 @@ export class LeaderWait {
   }
 
   #describeMissingVoters(): string {
-    const { raft, network } = this.#parts;
+    const { raft, network, identity, settings } = this.#parts;
     const { voters } = this.#loop.members;
+    const address = settings.addresses?.[raft.id];
+    if (voters.length === 0 && identity.enrolledAt !== undefined && address !== undefined)
+      return `; node ${raft.id} has enrolled, but no leader has reached it at ${address}`;
     if (voters.length === 0)
       return `; node ${raft.id} is not a member yet, or no leader has reached it since it was added`;
     const away = voters.filter((id) => id !== raft.id && network?.isConnected(id) !== true);

@@ -236,6 +236,13 @@ describe('joining', () => {
     await expect(until(world, proposal)).rejects.toThrow('another process of node 3 is connected');
   });
 
+  it('names its address if the leader cannot reach it there', async () => {
+    await using world = await found([1, 2]);
+    const node = await start(world, 3, { listen: addressAt(7009) });
+    await world.clock.advance(1000);
+    await expect(until(world, node.propose(encode('never')))).rejects.toThrow('reached it at 127.0.0.1:7003');
+  });
+
   it('waits for a leader that has the option', async () => {
     await using world = await found([1, 2], () => ({ whenEmpty: 'bootstrap' }));
     const node = await start(world, 3);
