@@ -119,7 +119,9 @@ export class SnapshotDecoder {
 
 function checkHeader(header: Buffer): void {
   if (!magic.equals(header.subarray(0, magic.length))) {
-    throw new Error(`it is not the state of a store, which begins with "${magic}"`);
+    throw new Error(
+      `it is not the state of a store, which begins with "${magic}"; a snapshot file needs readSnapshotFile`,
+    );
   }
   const found = header[magic.length];
   if (found !== version) throw new Error(`it has format ${found}, and this version reads format ${version}`);

@@ -195,7 +195,7 @@ it('exports an empty cluster locally, but not from a wiped node', async () => {
   const state = await clock.until(cluster.store(3).export());
   expect(await clock.until(cluster.store(3).export({ local: true }))).toEqual(state);
   await cluster.kill(3);
-  await cluster.restart(3, { onNewDisk: true, whenEmpty: 'bootstrap' });
+  await cluster.restart(3, { onNewDisk: true });
   await clock.advance(1000);
   await expect(cluster.store(3).export({ local: true })).rejects.toMatchObject({
     code: 'RAFT_NODE_NOT_CAUGHT_UP',
