@@ -1,5 +1,6 @@
 import { delay } from '@streambus/runtime';
 import { createRecordingLogger, createSeededRandom, type SeededRandom } from '@streambus/runtime/testing';
+import { redialMs } from '../../src/enrollment/settings.ts';
 import { encode } from '../journal.ts';
 import { peersOf, World } from '../simulation/world.ts';
 
@@ -59,6 +60,8 @@ class Scenario {
       this.#random.below(30) === 0 ? delay(this.#world.clock, this.#random.below(60)) : undefined;
     for (const id of this.#shuffled(this.#ids)) {
       await this.#start(id);
+      // The last crash falls into the founding, which begins when all nodes have listened.
+      if (this.#world.running.length === this.#ids.length) await this.#world.clock.advance(redialMs);
       await this.#write(600);
       if (this.#random.below(3) === 0) await this.#crash();
     }

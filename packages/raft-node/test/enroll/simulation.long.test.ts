@@ -35,7 +35,11 @@ it('finds a planted bug: a member without a leader says that it is new', async (
 
 it('finds a planted bug: the leader admits a wiped voter without removing it', async () => {
   let index = 1;
-  vi.spyOn(Admissions.prototype, 'respond').mockImplementation(() => ({ type: 'admitted', index: ++index, term: 1 }));
+  const { respond } = Admissions.prototype;
+  vi.spyOn(Admissions.prototype, 'respond').mockImplementation(function (this: Admissions, request) {
+    // Higher ids may be new.
+    return request.from <= 3 ? { type: 'admitted', index: ++index, term: 1 } : respond.call(this, request);
+  });
   await expect(runSeeds(1, 50)).rejects.toThrow(/entries are lost|is lost|another history|has started/);
 });
 
