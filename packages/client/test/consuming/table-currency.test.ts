@@ -22,6 +22,18 @@ it('has its own write after catchUp, also one of a transaction', async () => {
   }
 });
 
+it('catches up without a fetch if the first request of its probe is lost', async () => {
+  const [prices, broker] = [await createPrices(), new Interceptor()];
+  broker.on(apis.fetch, forever);
+  const table = await real.connect({}, { dial: broker.dial }).table(prices);
+  await table.catchUp();
+  broker.on(apis.metadata, () => {
+    broker.off(apis.metadata);
+    return 'drop';
+  });
+  await expect(table.catchUp({ timeoutMs: 10_000 })).resolves.toBeUndefined();
+});
+
 it('rejects catchUp at its deadline, its signal and the close of the table', async () => {
   const [prices, broker] = [await createPrices(), new Interceptor()];
   const cluster = real.connect({}, { dial: broker.dial });

@@ -103,12 +103,13 @@ export class PartitionReading implements RecordSource {
     void this.#findCurrentEnds()
       .then(() => false, fallbackTo(true))
       .then((hasFailed) => {
+        // A first failure usually means that the broker has just died, and another one would respond.
+        const isRepeated = this.#probes === 'queued' || (hasFailed && !this.#hasProbeFailed);
         this.#hasProbeFailed = hasFailed;
         for (const source of this.#partitions.values()) source.awaitsProbe = false;
-        const isQueued = this.#probes === 'queued';
         this.#probes = 'none';
         this.#reader.fetcher.wake();
-        if (isQueued) this.probe();
+        if (isRepeated) this.probe();
       });
   }
 
@@ -164,8 +165,10 @@ export class PartitionReading implements RecordSource {
     this.#dropVanished();
     this.#addNewPartitions();
     if (this.#listener === undefined) return;
-    for (const { partition, ends } of this.#partitions.values())
-      if (ends.reached !== undefined) this.#passed.set(partition, ends.reached);
+    for (const source of this.#partitions.values()) {
+      source.noteProbedEnd();
+      if (source.ends.reached !== undefined) this.#passed.set(source.partition, source.ends.reached);
+    }
     this.#listener.onProgress();
   }
 
@@ -301,9 +304,9 @@ export class PartitionReading implements RecordSource {
     for (const [index, offset] of ends) {
       const source = this.#partitions.get(index);
       const leaderEpoch = view.leaderOf(name, index)?.epoch;
-      // A position that the fetcher has yet to validate may refer to other records than this end does.
-      if (source?.step === 'fetch' && source.topicId === topic?.id && source.leaderEpoch === leaderEpoch)
-        source.ends.note({ offset, atMs, leaderEpoch }, source.offset);
+      if (source === undefined) continue;
+      source.probed = { end: { offset, atMs, leaderEpoch }, topicId: topic?.id };
+      source.noteProbedEnd();
     }
   }
 

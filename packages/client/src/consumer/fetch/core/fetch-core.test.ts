@@ -115,6 +115,23 @@ it('asks a new leader whether it has what was read, and tells of what it has not
   expect(core.plan(2).fetches).toMatchObject([{ broker: 2, partitions: [{ offset: 4 }] }]);
 });
 
+it('uses the probed end of a new leader as soon as that leader has validated the position', () => {
+  const { view, core, first, fetch } = start();
+  core.handleFetchResponse(fetch(0), new Map([[first, makeResponse({ records: batchAt(5) })]]), 1);
+  view.learnLeader('orders', 0, { leaderId: 2, leaderEpoch: 4 });
+  const end = { offset: 6, atMs: 1, leaderEpoch: 4 };
+  first.probed = { end, topicId: 'first' };
+  const reached = () => {
+    first.noteProbedEnd();
+    return first.ends.reached;
+  };
+  expect(reached()).toBeUndefined();
+  core.plan(1);
+  expect(reached()).toBeUndefined();
+  core.validate(first, 6, 3);
+  expect(reached()).toBe(end);
+});
+
 it('tells of records that were deleted before it continues behind them', () => {
   const { core, first, second, fetch } = start();
   const outOfRange = makeResponse({ errorCode: errorCodes.OFFSET_OUT_OF_RANGE });

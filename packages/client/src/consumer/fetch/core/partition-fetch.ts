@@ -91,6 +91,8 @@ export class PartitionFetch implements TopicPartition {
   /** When the last request was planned, in monotonic milliseconds. */
   requestedAtMs = 0;
   readonly ends: SeenEnds = new SeenEnds();
+  /** The result of a probe, until {@link noteProbedEnd} can use it. */
+  probed: { readonly end: SeenEnd; readonly topicId: string | undefined } | undefined;
   bufferedBytes = 0;
   #batches: FetchedBatch[] = [];
   /** The index of the first batch that has not been taken. */
@@ -187,6 +189,15 @@ export class PartitionFetch implements TopicPartition {
     const leaderEpoch = this.closest === undefined ? this.leaderEpoch : undefined;
     const end = { offset: this.highWatermark, atMs: this.requestedAtMs, leaderEpoch };
     this.ends.note(this.isUnconfirmed || this.awaitsProbe ? undefined : end, position);
+  }
+
+  /** A position that the end's leader has yet to validate may refer to other records, so the end waits until then. */
+  noteProbedEnd(): void {
+    if (this.probed === undefined) return;
+    const { end, topicId } = this.probed;
+    if (this.step !== 'fetch' || this.topicId !== topicId || this.leaderEpoch !== end.leaderEpoch) return;
+    this.probed = undefined;
+    this.ends.note(end, this.offset);
   }
 
   /** Delays the next attempt after a failed request, or while there is no leader. */
