@@ -1,6 +1,5 @@
-import { type Clock, DiskError, type DiskErrorCode } from '@streambus/runtime';
+import { type Clock, DiskError, type DiskErrorCode, NetworkError } from '@streambus/runtime';
 import type { BrokerConfig } from '@streambus/settings';
-import { explainPortInUse } from './port-in-use.ts';
 
 /** Advice to the operator for each error of the data directory's disk. */
 const diskAdvice: Readonly<Partial<Record<DiskErrorCode, string>>> = {
@@ -12,8 +11,10 @@ const diskAdvice: Readonly<Partial<Record<DiskErrorCode, string>>> = {
 
 /** Why a broker cannot start, with the setting that names the port or directory, and what to do. */
 export async function explainStartFailure(error: Error, config: BrokerConfig, clock: Clock): Promise<string> {
-  const portInUse = await explainPortInUse(error, config, clock);
-  if (portInUse !== undefined) return portInUse;
+  if (error instanceof NetworkError && error.code === 'NETWORK_ADDRESS_IN_USE') {
+    const { explainPortInUse } = await import('./port-in-use.ts');
+    return (await explainPortInUse(error, config, clock)) ?? error.message;
+  }
   const code = diskErrorIn(error)?.code ?? 'DISK_IO';
   const advice = diskAdvice[code];
   if (advice === undefined) return error.message;
