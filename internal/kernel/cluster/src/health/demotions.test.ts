@@ -128,6 +128,7 @@ it.each<[string, Conditions, string[]]>([
 it.each<[string, Conditions]>([
   ['all are overloaded', { diskMs: (id) => 200 + 100 * id, linkMs: () => 100 }],
   ['all are overloaded, and one more than the others', { diskMs: (id) => (id === 2 ? 1500 : 280) }],
+  ['all are throttled, and two in step', { ...slowLinks([2], () => 55), load: (_id, own) => own.tick(40) }],
   ['one is slower, but below the floor', slowDisk(2, 45)],
   ['one leads a hot partition', { ...slowLinks([2], () => 200), ...loadOn2('noteServed') }],
   ['one catches up', { ...slowDisk(2), ...loadOn2('noteWritten') }],
@@ -236,5 +237,5 @@ it.each<[string, Conditions, boolean]>([
       return linkMs?.(ends, nowMs) ?? 0;
     },
   });
-  expect(probes > 10).toBe(isMoreOften);
+  expect(probes > 11).toBe(isMoreOften);
 });

@@ -15,7 +15,7 @@ export interface HealthReport {
   readonly links: readonly LinkDelays[];
   /** Sustained by all links together. Lost packets delay each of them too rarely for a quick decision. */
   readonly allLinksMs: number;
-  /** By how much its timers are often late. This only names the symptom. */
+  /** By how much its timers are often late. That alone never makes it a suspect. */
   readonly lateMs: number;
   readonly writtenBytesPerSecond: number;
   /** The traffic of its clients. */
@@ -65,7 +65,8 @@ interface Comparison {
   readonly broker: ClusterHealth['brokers'][number];
   readonly report: HealthReport;
   readonly links: readonly Link[];
-  readonly otherLinks: readonly Link[];
+  /** The longest single delay of the other machines' links and processes, beyond what is usual. */
+  readonly restPauseMs: number;
   readonly restMs: number;
 }
 
@@ -89,10 +90,9 @@ export function hasOutlier(cluster: ClusterHealth): boolean {
   return cluster.brokers.some((broker) => {
     const comparison = compare(cluster, allLinks, broker);
     if (comparison === undefined) return false;
-    const { report, links, otherLinks, restMs } = comparison;
-    const pauseMs = otherLinks.reduce((most, { worstMs, usualMs }) => Math.max(most, worstMs - usualMs), floorMs);
+    const { report, links, restPauseMs, restMs } = comparison;
     return (
-      links.some((link) => isSlow(link.worstMs, link, pauseMs)) ||
+      links.some((link) => isSlow(link.worstMs, link, Math.max(floorMs, restPauseMs))) ||
       [report.disk, ...links].some((part) => isSlow(part.frequentMs, part, restMs))
     );
   });
@@ -142,15 +142,16 @@ function compare(
   const report = reports.get(broker.brokerId);
   const otherLinks = allLinks.filter(({ machines }) => !machines.includes(machine));
   if (report === undefined || otherLinks.length === 0) return undefined;
-  const otherDisks = brokers.flatMap(
-    (other) => (machineOf(other) !== machine && reports.get(other.brokerId)?.disk) || [],
-  );
+  const others = brokers.flatMap((other) => (machineOf(other) !== machine && reports.get(other.brokerId)) || []);
+  const otherParts = [...otherLinks, ...others.map(({ disk }) => disk)];
+  // Two throttled processes that run at the same moments have a fast link, and only their timers show the pauses.
+  const lateMs = others.reduce((most, other) => Math.max(most, other.lateMs), 0);
   return {
     broker,
     report,
-    otherLinks,
+    restPauseMs: otherLinks.reduce((most, { worstMs, usualMs }) => Math.max(most, worstMs - usualMs), lateMs),
     links: allLinks.filter(({ brokerId, peerId }) => brokerId === broker.brokerId || peerId === broker.brokerId),
-    restMs: [...otherLinks, ...otherDisks].reduce((most, part) => Math.max(most, part.frequentMs - part.usualMs), 0),
+    restMs: otherParts.reduce((most, part) => Math.max(most, part.frequentMs - part.usualMs), lateMs),
   };
 }
 
@@ -200,9 +201,9 @@ function diagnoseLinks(cluster: ClusterHealth, comparison: Comparison): Suspect 
 }
 
 /** Whether several machines see occasional delays to this broker, and none to each other. */
-function losesPackets({ broker, report: { allLinksMs }, links, otherLinks, restMs }: Comparison): boolean {
+function losesPackets({ broker, report: { allLinksMs }, links, restPauseMs, restMs }: Comparison): boolean {
   if (allLinksMs <= Math.max(floorMs, restMs)) return false;
-  if (otherLinks.some(({ worstMs, usualMs }) => !isSlow(allLinksMs, { usualMs: 0 }, worstMs - usualMs))) return false;
+  if (!isSlow(allLinksMs, { usualMs: 0 }, restPauseMs)) return false;
   return peerMachineCount(links.filter((link) => link.peerId === broker.brokerId && isSlow(link.worstMs, link, 0))) > 1;
 }
 

@@ -10,6 +10,9 @@ import { type OwnHealth, warmUpMs } from './own-health.ts';
 /** The interval of probes while one machine stands out: a lossy link delays only some of them. */
 const alertIntervalMs = 100;
 
+/** Used in turn. A fixed interval can fall in step with a CPU quota's period, and its timer would never be late. */
+const calmIntervalsMs = [slotMs - 45, slotMs - 30, slotMs - 15];
+
 /** A report is current for this long. */
 const reportCountsMs = 1000;
 
@@ -56,6 +59,7 @@ export class PeerHealth {
   /** The latest round trips to each registered broker. A fault that outlasts a fencing must not become usual. */
   readonly #routes = new Map<number, { readonly hosts: string; readonly roundTrips: DelayWindow }>();
   readonly #stopping = new AbortController();
+  #ticks = 0;
   #timer: Timer | undefined;
   #onTick: () => void = () => {};
 
@@ -137,8 +141,9 @@ export class PeerHealth {
       isAlert ||= isWatched;
       if (!peer.isProbing && (isWatched || ageMs > slotMs - alertIntervalMs / 2)) void this.#probe(id, peer);
     }
+    const calmMs = calmIntervalsMs[this.#ticks++ % calmIntervalsMs.length] ?? slotMs;
     // Above ten peers, the probes of an overloaded cluster would add to its load.
-    const intervalMs = isAlert ? Math.min(slotMs, alertIntervalMs * Math.max(1, this.#peers.size / 10)) : slotMs;
+    const intervalMs = isAlert ? Math.min(slotMs, alertIntervalMs * Math.max(1, this.#peers.size / 10)) : calmMs;
     this.#timer = clock.setTimer(intervalMs, () => this.#tick(clock.monotonicMs() - nowMs - intervalMs));
     this.#onTick();
   }
