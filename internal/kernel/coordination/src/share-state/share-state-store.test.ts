@@ -24,6 +24,7 @@ class Bench {
   lostResponses = 0;
   hasTopic = true;
   readonly featureLevels = new Map([['streambus.metadata', 14]]);
+  readonly brokers = new Map<number, object>();
   readonly ending = new AbortController();
   readonly store = createShareStateStore({
     nodeId: 1,
@@ -31,6 +32,7 @@ class Bench {
     topic: { ensure: async () => undefined, leaderOf: () => this.leader },
     store: {
       state: {
+        brokers: this.brokers,
         featureLevels: this.featureLevels,
         topics: { has: (name: string) => this.hasTopic && name === shareStateTopicName },
       },
@@ -96,6 +98,18 @@ it('passes on errors of the coordinator, and gives up on one that does not come 
   await expect(until(bench.store.read(key, 1))).rejects.toMatchObject({ code: 'NOT_COORDINATOR' });
   bench.hasTopic = false;
   expect(await until(bench.store.summarize(key))).toBeUndefined();
+});
+
+it('stops retrying once this broker is demoted for its link to the coordinator', async () => {
+  const bench = new Bench();
+  await bench.elect(2);
+  const summarizeBeside = (peerId: number) => {
+    bench.brokers.set(1, { demotion: { stage: 'demoted', symptom: 'link', peerId } });
+    bench.lostResponses = 1;
+    return bench.clock.until(bench.store.summarize(key));
+  };
+  await expect(summarizeBeside(3)).resolves.toBeUndefined();
+  await expect(summarizeBeside(2)).rejects.toMatchObject({ code: 'NOT_COORDINATOR', retriable: true });
 });
 
 it.each([13, 14])('sends backoffs and suspects to other brokers only from level 14 on (level %i)', async (level) => {

@@ -60,6 +60,14 @@ export function createShareStateStore(dependencies: ShareStateStoreDependencies)
     return read(result);
   };
 
+  /** After a demotion for this link, the caller's group or partition has moved to a broker that reaches the coordinator. */
+  const isBehindBadLink = (operation: OperationInput): boolean => {
+    const { stage, peerId } = store.state.brokers.get(nodeId)?.demotion ?? {};
+    return (
+      stage === 'demoted' && peerId !== undefined && peerId === topic.leaderOf(coordinator.partitionFor(operation))
+    );
+  };
+
   const call = async <Value>(
     operation: OperationInput,
     here: () => Promise<Value>,
@@ -73,7 +81,7 @@ export function createShareStateStore(dependencies: ShareStateStoreDependencies)
         return await attempt(operation, here, read);
       } catch (thrown) {
         const hasMoved = thrown instanceof CoordinatorError && movedCodes.includes(thrown.code);
-        if (!hasMoved || clock.monotonicMs() >= untilMs) throw thrown;
+        if (!hasMoved || clock.monotonicMs() >= untilMs || isBehindBadLink(operation)) throw thrown;
       }
       await delay(clock, backoff.next(), ending);
     }
