@@ -64,8 +64,6 @@ export interface StoreSize {
 
 /** One replica at the time of the call. `store.node.status()` has the state of Raft, and the waiting reads. */
 export interface StoreStatus extends StoreSize {
-  /** The size of this node's indexes, including those for `expiresAt`. Absent if its `tables` define none. */
-  readonly indexBytes?: number;
   /** The node warns when `bytes` plus `indexBytes` reach this: a quarter of the heap limit (`--max-old-space-size`). */
   readonly warningBytes: number;
   /** Calls of `transact` in progress, at most 1,024. */
@@ -193,7 +191,11 @@ export interface Store<Node extends RaftNode = StartedRaftNode> extends AsyncDis
    * @throws RaftNodeError as {@link RaftNode.readBarrier}
    */
   export(options?: ExportOptions): Promise<Uint8Array>;
-  status(): StoreStatus;
+  status(): StoreStatus & {
+    // Not in StoreStatus, because programs rely on all its members being present.
+    /** The size of this node's indexes, including those for `expiresAt`. Absent if its `tables` define none. */
+    readonly indexBytes?: number;
+  };
   /**
    * Lets calls in progress finish, transfers the leadership if this node has it, and stops. Calls that begin meanwhile
    * write nothing. They fail with `RAFT_NODE_STOPPED` at the end, as do those that outlast `drainMs`.
