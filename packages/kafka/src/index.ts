@@ -497,6 +497,8 @@ export {
   queueSettings,
 } from './extensions/jobs.ts';
 export {
+  allJobStates,
+  allQueueActions,
   type JobState,
   jobStates,
   manageQueue,

@@ -24,6 +24,7 @@ export {
   delaysFromLevel,
   demotionsFromLevel,
   highestLevelOf,
+  jobControlFromLevel,
   jobFeaturesFromLevel,
   journalFromLevel,
   latestMetadataLevel,

@@ -50,6 +50,7 @@ it('features keep the levels with which they were released', () => {
     queuesFromLevel: 14,
     conditionsFromLevel: 15,
     jobFeaturesFromLevel: 16,
+    jobControlFromLevel: 19,
     demotionsFromLevel: 17,
   });
   expect([11, 12].map((level) => maxSecurityEntries(atLevel(level)))).toEqual([20_000, 200_000]);

@@ -46,6 +46,8 @@ export const metadata = {
         isQueue: { type: 'boolean', versions: '9+', tag: 10_000, tagged: '9+', default: false },
         /** A StreamBus extension: the queue supports completed jobs, progress, keys, priorities and holds. */
         hasJobFeatures: { type: 'boolean', versions: '9+', tag: 10_001, tagged: '9+', default: false, optional: true },
+        /** A StreamBus extension: the queue supports version 3 of ManageQueue, add ids and kept ids. */
+        hasJobControl: { type: 'boolean', versions: '9+', tag: 10_002, tagged: '9+', default: false, optional: true },
         partitions: {
           type: 'array',
           versions: '0+',

@@ -179,6 +179,8 @@ export const shareFetch = {
     hasJobFeatures: { type: 'boolean', versions: '0+', tag: 10_004, tagged: '0+', default: false, optional: true },
     /** A StreamBus extension: no partition of the session has records or an error, and the broker supports `watches`. */
     isIdle: { type: 'boolean', versions: '0+', tag: 10_005, tagged: '0+', default: false, optional: true },
+    /** A StreamBus extension, sent with `hasLeases`: queues support the action `watch` of ManageQueue. */
+    hasJobControl: { type: 'boolean', versions: '0+', tag: 10_006, tagged: '0+', default: false, optional: true },
   },
 } as const;
 

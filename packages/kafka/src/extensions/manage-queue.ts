@@ -20,7 +20,19 @@ export const queueActions = [
 /** One of {@link queueActions}. */
 export type QueueAction = (typeof queueActions)[number];
 
-/** The states of a job that has not completed, by their number. Cancelled jobs are not kept. */
+/**
+ * {@link queueActions}, and those of version 3. `page` lists jobs, the last added first, and `count` counts them. `abort`
+ * cancels active jobs too, and keeps a cancelled job for its `keepMs`. With `watch`, a worker waits for such aborts.
+ */
+export const allQueueActions: readonly [...typeof queueActions, 'page', 'count', 'abort', 'watch'] = [
+  ...queueActions,
+  'page',
+  'count',
+  'abort',
+  'watch',
+];
+
+/** The states of a job that has not completed, by their number. `cancel` keeps no job. */
 export const jobStates = ['waiting', 'active', 'delayed', 'failed'] as const;
 
 /** One of {@link jobStates}. */
@@ -32,17 +44,20 @@ export const storedJobStates = ['waiting', 'active', 'delayed', 'failed', 'compl
 /** One of {@link storedJobStates}. */
 export type StoredJobState = (typeof storedJobStates)[number];
 
+/** {@link storedJobStates}, and the state of a job from its `abort` on. Only version 3 shows that. */
+export const allJobStates = ['waiting', 'active', 'delayed', 'failed', 'completed', 'cancelled'] as const;
+
 /**
  * Inspects and changes the jobs in one partition of a StreamBus queue. The request goes to the partition's leader.
- * Version 2 may be sent if Metadata reports `hasJobFeatures` for the queue.
+ * Version 2 may be sent if Metadata reports `hasJobFeatures` for the queue, and version 3 if it reports `hasJobControl`.
  */
 export const manageQueue = {
   key: 1050,
   name: 'ManageQueue',
-  versions: '0-2',
+  versions: '0-3',
   flexible: 'none',
   request: {
-    /** The index in {@link queueActions}. */
+    /** The index in {@link allQueueActions}. */
     action: { type: 'int8', versions: '0+' },
     topic: { type: 'string', versions: '0+' },
     partition: { type: 'int32', versions: '0+' },
@@ -51,8 +66,9 @@ export const manageQueue = {
      * that is stored at `fromOffset`.
      */
     id: { type: 'string', versions: '0+', nullable: '0+', default: null },
-    /** The index in {@link storedJobStates}. `search` examines failed jobs, unless this is `completed` or `delayed`. */
+    /** The index in {@link allJobStates}. `search` examines failed jobs, unless this is `completed` or `delayed`. */
     state: { type: 'int8', versions: '0+', default: 0 },
+    /** `page` selects the jobs that were added below this offset, or with 0 all. */
     fromOffset: { type: 'int64', versions: '0+', default: 0 },
     /** The maximum number of jobs, keys or holds to list. */
     limit: { type: 'int32', versions: '0+', default: 0 },
@@ -65,13 +81,25 @@ export const manageQueue = {
     beforeMs: { type: 'int64', versions: '1+', default: 0 },
     /** `id` names only the job that applications know by it: a position none that has an id, and an id no superseded failure. */
     isExact: { type: 'boolean', versions: '2+', default: false },
+    /** For `get` and changes: names the job with this `jobHeaders.addId`. It must have `id` too, unless that is null. */
+    addId: { type: 'string', versions: '3+', nullable: '3+', default: null, optional: true },
+    /** For `page`, `count` and changes: selects only jobs with this key. */
+    key: { type: 'bytes', versions: '3+', nullable: '3+', default: null, optional: true },
+    /** For `page` and changes, in place of `state`: one bit for each index in {@link allJobStates}. 0 for a `page` of all. */
+    states: { type: 'int8', versions: '3+', default: 0, optional: true },
+    /** For `delete`: selects only jobs that ended before this time. */
+    endedBeforeMs: { type: 'int64', versions: '3+', default: 9_007_199_254_740_991, optional: true },
+    /** For `page`: the number of jobs to leave out. */
+    skip: { type: 'int32', versions: '3+', default: 0, optional: true },
+    /** For `watch`: the `aborted` of the previous response. The leader waits up to 4 seconds for another one. */
+    aborted: { type: 'array', versions: '3+', items: 'int64', optional: true },
   },
   response: {
     errorCode: { type: 'int16', versions: '0+' },
     errorMessage: { type: 'string', versions: '0+', nullable: '0+', default: null },
     /** The number of jobs that were changed. */
     changed: { type: 'int32', versions: '0+', default: 0 },
-    /** The number of jobs that were left alone: active ones for `cancel`, those whose id is taken for `retry`. */
+    /** The number of jobs that were left alone: active ones for `cancel` and `delete`, cancelled ones for `abort`, those whose id is taken for `retry`. */
     skipped: { type: 'int32', versions: '0+', default: 0 },
     /** The origin of the superseded failure that was left alone because of `isExact`; otherwise -1. */
     supersededOrigin: { type: 'int64', versions: '2+', default: -1 },
@@ -99,6 +127,10 @@ export const manageQueue = {
     waitingKeys: { type: 'int64', versions: '2+', default: 0 },
     /** Until when the whole partition is held, as Unix time in milliseconds; 0 if it is not. */
     heldUntilMs: { type: 'int64', versions: '2+', default: 0 },
+    /** For `page` and `count`: the number of jobs of the key or the partition in each of {@link allJobStates}. */
+    totals: { type: 'array', versions: '3+', items: 'int64', optional: true },
+    /** For `watch`: the offsets of the cancelled jobs that workers still have. */
+    aborted: { type: 'array', versions: '3+', items: 'int64', optional: true },
     jobs: {
       type: 'array',
       versions: '0+',
@@ -109,7 +141,7 @@ export const manageQueue = {
         /** The number of failed attempts. */
         attempts: { type: 'int32', versions: '0+' },
         addedMs: { type: 'int64', versions: '0+' },
-        /** When the job is or was due; for a failed or completed job, when it became so. */
+        /** When the job is or was due; for a failed, completed or cancelled job, when it became so. */
         timeMs: { type: 'int64', versions: '0+' },
         key: { type: 'bytes', versions: '0+', nullable: '0+' },
         value: { type: 'bytes', versions: '0+', nullable: '0+' },
@@ -138,6 +170,8 @@ export const manageQueue = {
         isHeld: { type: 'boolean', versions: '2+', default: false },
         /** What this delayed job holds: one of `jobHolds`. */
         holds: { type: 'int8', versions: '2+', default: 0 },
+        /** When the lease began that the job has, or with which it has ended; 0 if there is none, or it is unknown. */
+        startedMs: { type: 'int64', versions: '3+', default: 0, optional: true },
       },
     },
     /** For `keys`: the largest backlog first. */

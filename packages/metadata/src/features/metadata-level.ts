@@ -30,11 +30,12 @@ import type { Broker, MetadataState, SupportedFeature } from '../state/state.ts'
  * - 16: the logs of queues contain completed jobs, progress and holds, and schedules have headers.
  * - 17: brokers can be demoted ({@link Broker.demotion}).
  * - 18: topics can be protected from deletion.
+ * - 19: the logs of queues contain cancelled jobs and kept ids, and queues drop repeated adds.
  */
 export const metadataFeature = 'streambus.metadata';
 
 /** The highest metadata level that this version supports. */
-export const latestMetadataLevel = 18;
+export const latestMetadataLevel = 19;
 
 /** The first metadata level with transactions. */
 export const transactionsFromLevel = 5;
@@ -82,6 +83,9 @@ export const jobFeaturesFromLevel = 16;
 
 /** The first metadata level at which brokers can be demoted. */
 export const demotionsFromLevel = 17;
+
+/** The first metadata level with cancelled jobs, kept ids and add ids in queues. */
+export const jobControlFromLevel = 19;
 
 /** The {@link RegisterBrokerCommand.supportedFeatures} of this version. */
 export const supportedFeatures: readonly SupportedFeature[] = [

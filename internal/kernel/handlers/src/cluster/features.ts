@@ -1,4 +1,5 @@
 import {
+  jobControlFromLevel,
   jobFeaturesFromLevel,
   type MetadataState,
   managedGroupsFromLevel,
@@ -49,6 +50,10 @@ export function hasManagedGroups(state: Pick<MetadataState, 'featureLevels'>): b
 /** Whether every broker of the cluster supports completed jobs, progress, keys, priorities and holds. */
 export function hasJobFeatures(state: Pick<MetadataState, 'featureLevels'>): boolean {
   return metadataLevel(state) >= jobFeaturesFromLevel;
+}
+
+export function hasJobControl(state: Pick<MetadataState, 'featureLevels'>): boolean {
+  return metadataLevel(state) >= jobControlFromLevel;
 }
 
 /**

@@ -6,7 +6,7 @@ import {
   type ShareFetchResponseInput,
 } from '@streambus/kafka';
 import type { Handler, RequestContext } from '@streambus/server';
-import { hasJobFeatures, hasManagedGroups } from '../cluster/features.ts';
+import { hasJobControl, hasJobFeatures, hasManagedGroups } from '../cluster/features.ts';
 import { LeaderHints } from '../responses/leader-hints.ts';
 import { acknowledgeAll } from './acknowledge.ts';
 import { type AcquiredPartition, acquireForMember, isIdle, modes, watchForMember } from './acquire-for-member.ts';
@@ -109,6 +109,7 @@ async function fetch(
     maxReleaseDelayMs: request.reportsAttempts ? releaseDelayMaxMs : 0,
     hasLeases,
     hasJobFeatures: hasLeases && hasJobFeatures(services.store.state),
+    hasJobControl: hasLeases && hasJobControl(services.store.state),
     isIdle: hasLeases && !fetchesNothing && isIdle(acquired),
   };
 }

@@ -11,7 +11,7 @@ import { isQueue, type MetadataState, type Partition, type Topic, topicNameProbl
 import { mapInTurns } from '@streambus/runtime';
 import { clusterResource } from '@streambus/security';
 import type { Handler, RequestContext } from '@streambus/server';
-import { hasJobFeatures } from '../cluster/features.ts';
+import { hasJobControl, hasJobFeatures } from '../cluster/features.ts';
 import { exceedsMutationQuota } from '../quotas/mutation-quota.ts';
 import { authorizedOperations, clusterOperations } from '../responses/authorized-operations.ts';
 import { brokerEndpoints } from '../responses/broker-endpoint.ts';
@@ -251,6 +251,7 @@ function describeTopic(state: MetadataState, topic: Topic): TopicInput {
     isInternal: isInternalTopic(topic.name),
     isQueue: isQueue(topic.configs),
     hasJobFeatures: isQueue(topic.configs) && hasJobFeatures(state),
+    hasJobControl: isQueue(topic.configs) && hasJobControl(state),
     partitions: topic.partitions.map((partition, index) => describePartition(state, partition, index)),
   };
 }
