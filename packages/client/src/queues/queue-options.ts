@@ -32,7 +32,7 @@ const jobId: Rule = [
   (value) => idRule[0](value) && (value as string)[0] !== '@' && (value as string).isWellFormed(),
   `${idRule[1]} that does not start with @`,
 ];
-const jobKey: Rule = [(value) => idRule[0](value) && (value as string).isWellFormed(), idRule[1]];
+export const jobKey: Rule = [(value) => idRule[0](value) && (value as string).isWellFormed(), idRule[1]];
 // Other queues disagree on whether a high number is a high priority.
 const priority: Rule = [
   (value) => value === 'high' || value === 'normal' || value === 'low',
@@ -47,7 +47,7 @@ const settings: Rule = [
   'an object of topic settings, each a string, a number or a boolean',
 ];
 const share: Rule = [(value) => typeof value === 'number' && value >= 0 && value <= 1, 'a number from 0 to 1'];
-const time: Rule = [
+export const time: Rule = [
   (value) =>
     typeof value === 'number'
       ? value >= earliestUnixMs && value <= latestUnixMs
@@ -57,6 +57,7 @@ const time: Rule = [
 
 const addRules: { readonly [Name in keyof AddOptions]-?: Rule } = {
   id: jobId,
+  addId: jobKey,
   delayMs: delayRule,
   runAt: time,
   replace: is.boolean,
@@ -64,6 +65,7 @@ const addRules: { readonly [Name in keyof AddOptions]-?: Rule } = {
   attempts: is.integer(1, attemptsLimit),
   backoff: [is.object[0], 'an object such as { initialMs: 1000, maxMs: 60_000 }'],
   keepMs: milliseconds(0, jobLimits.keepMs),
+  keepId: is.boolean,
   key: jobKey,
   keyConcurrency: is.integer(1, jobLimits.keyConcurrency),
   priority,
@@ -76,13 +78,17 @@ const retrying = () => ({
 });
 const keepingAndOrdering = () => ({
   keepMs: optional<number>(addRules.keepMs),
+  keepId: optional<boolean>(addRules.keepId),
   key: optional<string>(addRules.key),
   keyConcurrency: optional<number>(addRules.keyConcurrency),
   priority: optional<JobPriority>(addRules.priority),
 });
 
 /** Refuses unknown options, unlike the rest of the client: with BullMQ's `delay`, a job would run too early. */
-function define<Options>(what: string, build: Parameters<typeof defineOptions<Options>>[1]) {
+export function define<Options>(
+  what: string,
+  build: Parameters<typeof defineOptions<Options>>[1],
+): (options: Options) => Options {
   return strictly(what, defineOptions<Options>(what, build, invalid));
 }
 
@@ -109,13 +115,18 @@ const readAdd = define<AddOptions>('add', () =>
     signal: optional<AbortSignal>(addRules.signal),
     ...retrying(),
     ...keepingAndOrdering(),
+    addId: optional<string>(addRules.addId),
   }),
 );
 export const readScheduleOptions: (options: ScheduleOptions) => ScheduleOptions = define('the job of schedule', () =>
   z.object({ id: optional<string>(addRules.id), ...keepingAndOrdering() }),
 );
 export const readResultOptions: (options: ResultOptions) => ResultOptions = define('result', () =>
-  z.object({ signal: optional<AbortSignal>(is.signal), waitForJobMs: optional<number>(milliseconds(0, Infinity)) }),
+  z.object({
+    signal: optional<AbortSignal>(is.signal),
+    waitForJobMs: optional<number>(milliseconds(0, Infinity)),
+    addId: optional<string>(addRules.addId),
+  }),
 );
 const readBackoff = define<BackoffOptions>('backoff', () => {
   const duration = optional<number>(milliseconds(0, longestBackoffMs));
@@ -159,8 +170,12 @@ export function jobOptionsOf(own: JobOptions, defaults: JobOptions): JobOptions 
     throw invalid(
       `keyConcurrency is ${own.keyConcurrency}, but the job has no key; a constant key limits a whole queue`,
     );
+  const keepId = own.keepId ?? defaults.keepId;
+  if (keepId && !keepMs)
+    throw invalid('keepId needs keepMs, which is how long the id stays taken; set that, or keepId: false');
   return {
     keepMs: keepMs || undefined,
+    keepId: keepId || undefined,
     key,
     keyConcurrency: key === undefined ? undefined : (own.keyConcurrency ?? defaults.keyConcurrency),
     priority: priority === 'normal' ? undefined : priority,

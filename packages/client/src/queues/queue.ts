@@ -41,9 +41,27 @@ export interface QueueCallOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+/** Options of `queue.cancel`. */
+export interface CancelJobOptions extends QueueCallOptions {
+  /**
+   * Also cancels an active job: its handler's `signal` is aborted with a `JobCancelledError`, and it is not retried. A job
+   * with `keepMs` stays visible, with `cancelledAt`. It needs metadata level 19. Default false.
+   */
+  readonly abort?: boolean | undefined;
+}
+
+/** Options of `queue.get`. */
+export interface GetJobOptions extends QueueCallOptions {
+  /** Finds only the job of this add: what `outbox.add` has returned, or the option `addId` of another `add`. */
+  readonly addId?: string | undefined;
+}
+
 /** Options of `queue.result`. */
-export interface ResultOptions extends QueueCallOptions {
-  /** How long to wait for a job that does not exist yet, as one in the outbox or in an open transaction. Default 0. */
+export interface ResultOptions extends GetJobOptions {
+  /**
+   * How long to wait for a job that does not exist yet, as one in the outbox or in an open transaction. If this client
+   * has added it there, or with `addId`, an earlier job with the id does not count. Default 0.
+   */
   readonly waitForJobMs?: number | undefined;
 }
 
@@ -85,7 +103,8 @@ export interface Job<Data = unknown, Progress = unknown> extends JobTimes {
 export interface JobAttempt<Progress = unknown> extends Attempt {
   /**
    * Stores up to 4 KiB of JSON, which `get` shows and later attempts receive as `job.progress`. Resolves once it is on
-   * the disks of the cluster. Writes are at least 100 ms apart and the newest value wins, so frequent calls need no `await`.
+   * the disks of the cluster. Frequent calls need no `await`: their writes are then 100 ms apart, the newest value wins,
+   * and `onError` receives the error of an invalid value.
    *
    * @throws ClientError `CLIENT_ABORTED` once the attempt or its lease has ended; `CLIENT_SCHEMA` if the value is not
    * JSON; `CLIENT_TOO_LARGE`; `CLIENT_UNSUPPORTED` below metadata level 16
@@ -175,6 +194,10 @@ export interface QueuedJob<Data = unknown, Progress = unknown> extends JobTimes 
   readonly data: Data;
   /** The number of failed attempts. */
   readonly failedAttempts: number;
+  /** The `attempts` with which the job was added. Undefined without any, since the worker's then apply. */
+  readonly maxAttempts?: number | undefined;
+  /** See {@link AddOptions.addId}. */
+  readonly addId?: string | undefined;
   /** When a delayed job is due. */
   readonly runAt: Date | undefined;
   /** The name of the schedule that added the job, if one did. */
@@ -188,7 +211,7 @@ export interface QueuedJob<Data = unknown, Progress = unknown> extends JobTimes 
   readonly progress?: Progress | undefined;
   /** The number of workers that have crashed while they had the job. Undefined if the broker does not report it. */
   readonly crashes?: number | undefined;
-  /** When a worker got the active job. */
+  /** When a worker got the active job; from metadata level 19 on, also the last attempt of a finished one. */
   readonly startedAt?: Date | undefined;
   /** The worker that has the job, or has completed it: its client id, host and process id, as in `streambus (web-3:4711)`. */
   readonly worker?: string | undefined;
@@ -196,6 +219,8 @@ export interface QueuedJob<Data = unknown, Progress = unknown> extends JobTimes 
   readonly hold?: 'key' | 'queue' | undefined;
   /** When a failed job failed. */
   readonly failedAt?: Date | undefined;
+  /** When `cancel` with `abort` ended the job. Its `state` is `failed`. */
+  readonly cancelledAt?: Date | undefined;
   /** Only a failed job has it: see {@link FailedJob.retry}. */
   retry?(): Promise<'retried' | 'id-taken' | 'not-found'>;
   /** Only a failed job has it: see {@link FailedJob.delete}. */
@@ -209,7 +234,7 @@ export interface JobStatus<Data = unknown, Result = unknown, Progress = unknown>
   readonly completedAt?: Date | undefined;
   /** What the handler of a completed job has returned, after a round trip through JSON. */
   readonly result?: Result | undefined;
-  /** Why what the handler of a completed job has returned was not kept. */
+  /** Why what the handler of a completed job has returned was not kept, or has `null` for a number that JSON lacks. */
   readonly resultError?: string | undefined;
 }
 
@@ -321,9 +346,9 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
   add(data: Input, options?: AddOptions): Promise<AddedJob>;
   /**
    * Removes a waiting or delayed job, and frees its id. `active`: a worker has it, or may still have it; a replacement
-   * that waits for that job is removed.
+   * that waits for that job is removed. With `abort`, an active job is cancelled too.
    */
-  cancel(id: string, options?: QueueCallOptions): Promise<'cancelled' | 'active' | 'not-found'>;
+  cancel(id: string, options?: CancelJobOptions): Promise<'cancelled' | 'active' | 'not-found'>;
   cancel(id: string): Promise<'cancelled' | 'active' | 'not-found'>;
   /** Makes a delayed job due now. */
   promote(id: string, options?: QueueCallOptions): Promise<'promoted' | 'not-found'>;
@@ -331,7 +356,7 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
   /** The latest job with this id, if it is unfinished, has failed, or has completed within its `keepMs`. */
   get<Use extends string = 'call'>(
     id: string,
-    options: QueueCallOptions | undefined,
+    options: GetJobOptions | undefined,
   ): Promise<Returned<Use, JobStatus<Input, Result, Progress>, ExactJobStatus<Input, Result, Progress>> | undefined>;
   /** The same, typed for a queue that keeps no completed jobs. */
   get<Use extends string = 'call'>(
@@ -396,7 +421,7 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
    */
   retryFailed(options?: RetryFailedOptions): Promise<number>;
   retryFailed(): Promise<number>;
-  /** Removes all jobs in a state. It refuses a further argument that may select only some. @returns their number */
+  /** Removes all jobs in a state. It refuses a further argument that may select only some; see `removeJobs`. @returns their number */
   clear(state: 'waiting' | 'delayed' | 'failed' | 'completed'): Promise<number>;
   /** Gives no worker further jobs until {@link resume}. Jobs can still be added. */
   pause(): Promise<void>;
@@ -414,7 +439,7 @@ export interface QueueWithResults<Input = unknown, Output = Input, Result = unkn
   /** The latest job with this id, if it is unfinished, has failed, or has completed within its `keepMs`. */
   get<Use extends string = 'call'>(
     id: string,
-    options?: QueueCallOptions,
+    options?: GetJobOptions,
   ): Promise<Returned<Use, JobStatus<Input, Result, Progress>, ExactJobStatus<Input, Result, Progress>> | undefined>;
   /** Only makes this type a {@link Queue}. Calls take the signature above. */
   get<Use extends string = 'call'>(

@@ -32,6 +32,11 @@ export interface JobOptions {
    */
   readonly keepMs?: number | undefined;
   /**
+   * Keeps the `id` taken while the completed job is kept, so that adding it again does nothing, unless that has
+   * `replace`. It needs `keepMs` and metadata level 19. Default false.
+   */
+  readonly keepId?: boolean | undefined;
+  /**
    * 1 to 255 bytes. The jobs of a key start in order, `keyConcurrency` at a time on all workers together, and keys take
    * turns. The queue must have one partition.
    */
@@ -52,6 +57,11 @@ export interface AddOptions extends JobRetryOptions, JobOptions {
    * Default: the job's position, such as `@0-42`. Positions start over in a queue that is deleted and created again.
    */
   readonly id?: string | undefined;
+  /**
+   * Names this add among all that use its `id`, for `get` and `result`: 1 to 255 bytes that are never used for another
+   * add, such as a UUID. Default: none; in the outbox, the id of the row.
+   */
+  readonly addId?: string | undefined;
   /** Runs the job after this many milliseconds at the earliest. */
   readonly delayMs?: number | undefined;
   /** Runs the job at this time at the earliest: a date, or Unix time in milliseconds. */
