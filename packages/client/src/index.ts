@@ -50,8 +50,9 @@ export type {
 export type { ProcessingTransaction } from './consuming/processing-transactions.ts';
 export type { Reading } from './consuming/readings.ts';
 export type { DeadLetter } from './dead-letters/dead-letter.ts';
+export { dismissDeadLetters } from './dead-letters/dismiss.ts';
 export { listDeadLetters } from './dead-letters/list.ts';
-export type { DeadLetterFilter, NamedTopic, ReplayOptions } from './dead-letters/options.ts';
+export type { DeadLetterFilter, DismissOptions, NamedTopic, ReplayOptions } from './dead-letters/options.ts';
 export { type ReplayResult, replayDeadLetters } from './dead-letters/replay.ts';
 export type {
   ConsumerHandle,
@@ -81,12 +82,14 @@ export type {
   AddedJob,
   AddOptions,
   BackoffOptions,
+  CancelJobOptions,
   ExactFailedJob,
   ExactJobStatus,
   ExactQueue,
   ExactQueuedJob,
   ExactQueueWorkOptions,
   FailedJob,
+  GetJobOptions,
   Job,
   JobAttempt,
   JobCounts,

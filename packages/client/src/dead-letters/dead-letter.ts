@@ -1,3 +1,4 @@
+import { deadLetterPrefix, type Resolution } from '../admin/operations/dead-letters.ts';
 import type { ReceivedRecord } from '../consumer/read/received-record.ts';
 import type { TopicPartition } from '../records/topic-partition.ts';
 
@@ -12,18 +13,22 @@ export interface DeadLetter<Item = ReceivedRecord> {
   readonly attempts: number | undefined;
   /** The message of the last error. */
   readonly message: string | undefined;
-  /** Whether `replayDeadLetters` has sent it. If it fails again, that makes a new dead letter. */
+  /**
+   * The last error as `Name [CODE]: message`, and a line `Caused by: …` for each of up to eight causes and aggregated
+   * errors. It equals `message` if the dead letter has only that, as one that a broker wrote.
+   */
+  readonly cause?: string | undefined;
+  /** Whether it was sent back, by a program, the command or the console. If it fails again, that makes a new dead letter. */
   readonly isReplayed: boolean;
+  /** Whether it was dismissed, and never replayed. The client always sets it. */
+  readonly isDismissed?: boolean;
 }
 
 /** A record with any codecs. */
 export type AnyRecord = ReceivedRecord<unknown, unknown>;
 
-/** The headers of KIP-1191 begin with this. */
-export const headerPrefix = '__dlq.errors.';
-
-export function readDeadLetter(record: AnyRecord, isReplayed: boolean): DeadLetter<AnyRecord> {
-  const text = (name: string): string | undefined => record.header(`${headerPrefix}${name}`);
+export function readDeadLetter(record: AnyRecord, resolution: Resolution | undefined): DeadLetter<AnyRecord> {
+  const text = (name: string): string | undefined => record.header(`${deadLetterPrefix}${name}`);
   const number = (name: string): number | undefined =>
     /^\d{1,15}$/.test(text(name) ?? '') ? Number(text(name)) : undefined;
   const [topic, partition, offset] = [text('topic'), number('partition'), number('offset')];
@@ -34,6 +39,8 @@ export function readDeadLetter(record: AnyRecord, isReplayed: boolean): DeadLett
     group: text('group'),
     attempts: number('delivery.count'),
     message: text('message'),
-    isReplayed,
+    cause: text('cause') ?? text('message'),
+    isReplayed: resolution === 'replayed',
+    isDismissed: resolution === 'dismissed',
   };
 }

@@ -13,8 +13,8 @@ import { type DeadLetterFilter, type NamedTopic, readListOptions, topicRule } fr
 import { Receipts } from './receipts.ts';
 
 /**
- * Lists the dead letters that have not been replayed, up to the current end of their topic, oldest first in each partition.
- * It first waits for transactions that are open in that topic.
+ * Lists the dead letters that were neither replayed nor dismissed, up to the current end of their topic, oldest first in
+ * each partition. It first waits for transactions that are open in that topic.
  *
  * ```ts
  * for await (const { source, message } of listDeadLetters(cluster, 'orders-failed')) console.log(source, message);
@@ -37,16 +37,17 @@ export function listDeadLetters<Letters extends NamedTopic>(
 export async function* selectDeadLetters(
   cluster: Cluster,
   topic: ReturnType<typeof toTopic>,
-  { source, group, since, filter, includeReplayed, signal }: DeadLetterFilter<AnyRecord>,
+  { source, group, since, filter, includeReplayed, includeDismissed, signal }: DeadLetterFilter<AnyRecord>,
 ): AsyncGenerator<DeadLetter<AnyRecord>> {
   await awaitOpenTransactions(linkOf(cluster), topic.name, signal);
-  const isReplayed = await new Receipts(cluster, topic.name).load(signal);
+  const resolutions = await new Receipts(cluster, topic.name).load(signal);
   const sourceName = source === undefined ? undefined : topicName(source);
   // Dead letters that expire meanwhile are gone, like those that expired before.
   const records = cluster.read(topic, { from: since, until: 'end', onMissing() {}, signal });
   for await (const record of records) {
-    const letter = readDeadLetter(record, isReplayed(record));
+    const letter = readDeadLetter(record, resolutions.of(record));
     if (letter.isReplayed && includeReplayed !== true) continue;
+    if (letter.isDismissed && includeDismissed !== true) continue;
     if (sourceName !== undefined && letter.source?.topic !== sourceName) continue;
     if (group !== undefined && letter.group !== group) continue;
     if (since !== undefined && record.timestamp < since.getTime()) continue;

@@ -23,6 +23,8 @@ export interface DeadLetterFilter<Item = ReceivedRecord> {
   readonly filter?: ((letter: DeadLetter<Item>) => boolean | PromiseLike<boolean>) | undefined;
   /** Also selects dead letters that were replayed before. Default false. */
   readonly includeReplayed?: boolean | undefined;
+  /** Also selects dead letters that were dismissed. Default false. */
+  readonly includeDismissed?: boolean | undefined;
   /** Makes the call reject with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -51,16 +53,33 @@ export interface ReplayOptions<Item = ReceivedRecord> extends DeadLetterFilter<I
   readonly trustOffsets?: boolean | undefined;
 }
 
+/** Options of `dismissDeadLetters`. At least one condition is required; `filter: () => true` selects all. */
+export type DismissOptions<Item = ReceivedRecord> = Omit<
+  DeadLetterFilter<Item>,
+  'includeReplayed' | 'includeDismissed'
+>;
+
 export const topicRule: Rule = [isTopic, 'a topic name or the result of topic()'];
 const dateRule: Rule = [(value) => value instanceof Date && !Number.isNaN(value.getTime()), 'a valid Date'];
 
-const selection = () => ({
+const conditions = () => ({
   group: optional<string>(is.nonEmptyString),
   since: optional<Date>(dateRule),
   filter: optional<DeadLetterFilter<AnyRecord>['filter']>(is.function),
-  includeReplayed: optional<boolean>(is.boolean),
   signal: optional<AbortSignal>(is.signal),
 });
+
+const selection = () => ({
+  ...conditions(),
+  includeReplayed: optional<boolean>(is.boolean),
+  includeDismissed: optional<boolean>(is.boolean),
+});
+
+export const readDismissOptions: OptionsReader<DismissOptions<AnyRecord>> = defineOptions(
+  'dismissDeadLetters',
+  () => z.object({ source: optional<NamedTopic>(topicRule), ...conditions() }),
+  invalid,
+);
 
 export const readListOptions: OptionsReader<DeadLetterFilter<AnyRecord>> = defineOptions(
   'listDeadLetters',

@@ -1,6 +1,7 @@
+import { deadLetterPrefix } from '../admin/operations/dead-letters.ts';
 import type { Cluster } from '../cluster.ts';
 import { isTopicMissing } from '../support/errors/client-error.ts';
-import { type AnyRecord, type DeadLetter, headerPrefix } from './dead-letter.ts';
+import type { AnyRecord, DeadLetter } from './dead-letter.ts';
 
 type Letter = DeadLetter<AnyRecord>;
 
@@ -14,7 +15,7 @@ const maxGap = 2000;
  */
 export function isComplete({ record, source, group }: Letter): boolean {
   const { key, value } = record.encoded;
-  if (record.header(`${headerPrefix}omitted`) !== undefined) return false;
+  if (record.header(`${deadLetterPrefix}omitted`) !== undefined) return false;
   return (
     value !== null ||
     (key !== null && String(key) !== `${group}/${source?.topic}-${source?.partition}@${source?.offset}`)
@@ -26,9 +27,9 @@ export function isComplete({ record, source, group }: Letter): boolean {
  * topic. Undefined if the dead letter has nothing to tell by.
  */
 export function isOriginal({ record }: Letter, found: AnyRecord): boolean | undefined {
-  const hasKey = record.header(`${headerPrefix}omitted`) === 'value';
+  const hasKey = record.header(`${deadLetterPrefix}omitted`) === 'value';
   if (hasKey && record.encoded.key?.toString('hex') !== found.encoded.key?.toString('hex')) return false;
-  const timestamp = record.header(`${headerPrefix}timestamp`);
+  const timestamp = record.header(`${deadLetterPrefix}timestamp`);
   return timestamp === undefined ? undefined : timestamp === String(found.timestamp);
 }
 

@@ -1,77 +1,72 @@
-import { isObject } from '@streambus/runtime';
+import {
+  createReceiptTopic,
+  encodeReceipt,
+  type LetterPosition,
+  type Resolution,
+  Resolutions,
+  receiptTopicOf,
+} from '../admin/operations/dead-letters.ts';
+import { readMetadata } from '../admin/operations/metadata.ts';
+import { valueAt } from '../admin/operations/results.ts';
+import { withRetries } from '../admin/with-retries.ts';
 import { linkOf } from '../cluster/link-of.ts';
 import type { Cluster } from '../cluster.ts';
-import { receiptTopicOf } from '../records/topics/subscription.ts';
 import { ClientError, isTopicMissing } from '../support/errors/client-error.ts';
-import type { AnyRecord } from './dead-letter.ts';
 
-type Position = Pick<AnyRecord, 'partition' | 'offset' | 'timestamp'>;
-
-/** The timestamp tells a dead letter from one that has its offset in a recreated or restored topic. */
-const nameOf = ({ partition, offset, timestamp }: Position): string => `${partition}-${offset}@${timestamp}`;
-
-/**
- * Which dead letters were replayed. A filter selects any of them, which a committed offset cannot express, and markers
- * among the dead letters would reach their other readers. So a topic of its own has records such as
- * `{"replayed":["0-17@1774944000000"]}`.
- */
+/** Reads and writes the receipts of one dead-letter topic. */
 export class Receipts {
   readonly #cluster: Cluster;
+  readonly #deadLetterTopic: string;
   readonly #topic: string;
 
   constructor(cluster: Cluster, deadLetterTopic: string) {
     this.#cluster = cluster;
+    this.#deadLetterTopic = deadLetterTopic;
     this.#topic = receiptTopicOf(deadLetterTopic);
   }
 
-  /** @returns a function that tells whether a dead letter was replayed */
-  async load(signal: AbortSignal | undefined): Promise<(letter: Position) => boolean> {
-    const names = new Set<string>();
+  async load(signal: AbortSignal | undefined): Promise<Resolutions> {
+    const resolutions = new Resolutions(this.#topic);
     try {
-      // Until the first replay the topic is missing, and `read` would wait seconds for it to appear.
+      // Until the first receipt the topic is missing, and `read` would wait seconds for it to appear.
       await linkOf(this.#cluster).topic(this.#topic, { newTopicMs: 0, signal });
       for await (const receipt of this.#cluster.read(this.#topic, { until: 'end', signal }))
-        for (const name of this.#parse(receipt)) names.add(name);
+        resolutions.add(receipt.encoded.value, receipt.offset);
     } catch (thrown) {
       if (!isTopicMissing(thrown)) throw this.#explain(thrown);
     }
     signal?.throwIfAborted();
-    return (letter) => names.size > 0 && names.has(nameOf(letter));
+    return resolutions;
   }
 
   /** Creates the topic and writes an empty receipt, so that a missing permission shows before anything is replayed. */
   async prepare(): Promise<void> {
+    const name = this.#deadLetterTopic;
+    const { partitions } = await withRetries(
+      linkOf(this.#cluster),
+      `find the replicas of ${name}`,
+      async (transport) => {
+        const { topics: values, errors } = await readMetadata(transport, [name]);
+        return valueAt({ values, errors }, name);
+      },
+    );
     try {
-      await this.#cluster.admin.createTopic(this.#topic, {
-        partitions: 1,
-        ifNotExists: true,
-        config: { 'cleanup.policy': 'delete', 'retention.ms': -1, 'retention.bytes': -1 },
-      });
-      await this.add([]);
+      await createReceiptTopic(partitions, (options) =>
+        this.#cluster.admin.createTopic(this.#topic, { ...options, ifNotExists: true }),
+      );
+      await this.add([], 'replayed');
     } catch (thrown) {
       throw this.#explain(thrown);
     }
   }
 
-  async add(letters: readonly Position[]): Promise<void> {
-    await this.#cluster.send(this.#topic, { value: JSON.stringify({ replayed: letters.map(nameOf) }) });
-  }
-
-  #parse({ encoded, offset }: AnyRecord): readonly string[] {
-    let cause: unknown;
-    try {
-      const receipt: unknown = JSON.parse(String(encoded.value));
-      if (isObject(receipt) && 'replayed' in receipt && Array.isArray(receipt.replayed)) return receipt.replayed;
-    } catch (thrown) {
-      cause = thrown;
-    }
-    const message = `${this.#topic} lists the replayed dead letters, but its record at offset ${offset} is no such list`;
-    throw new ClientError('CLIENT_SCHEMA', message, { cause });
+  async add(letters: readonly LetterPosition[], resolution: Resolution): Promise<void> {
+    await this.#cluster.send(this.#topic, { value: encodeReceipt(letters, resolution) });
   }
 
   #explain(thrown: unknown): unknown {
     if (!(thrown instanceof ClientError) || thrown.code !== 'CLIENT_DENIED') return thrown;
-    const hint = `${this.#topic} lists the replayed dead letters: listing needs Read on it, and replaying also Create and Write`;
+    const hint = `${this.#topic} lists the replayed dead letters: listing needs Read on it, and replaying or dismissing also Create and Write`;
     return new ClientError(thrown.code, `${thrown.message}; ${hint}`, { cause: thrown });
   }
 }

@@ -1,14 +1,13 @@
-import { jobHeaders } from '@streambus/kafka';
+import { isReplayedHeader, maxReceiptLetters } from '../admin/operations/dead-letters.ts';
 import { topicName } from '../admin/topic-name.ts';
 import { linkOf } from '../cluster/link-of.ts';
 import type { Cluster } from '../cluster.ts';
 import { DecodedRecord, type RecordFrom } from '../consumer/read/received-record.ts';
-import { deduplicateHeader } from '../records/delivery-options.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
 import { toTopic } from '../records/topics/subscription.ts';
 import { ClientError, invalid } from '../support/errors/client-error.ts';
 import { check, strictly } from '../support/options/schemas.ts';
-import { type AnyRecord, type DeadLetter, headerPrefix } from './dead-letter.ts';
+import type { AnyRecord, DeadLetter } from './dead-letter.ts';
 import { selectDeadLetters } from './list.ts';
 import { type NamedTopic, type ReplayOptions, readReplayOptions, topicRule } from './options.ts';
 import { findOriginals, isComplete, isOriginal } from './originals.ts';
@@ -25,7 +24,6 @@ export interface ReplayResult {
 type Letter = DeadLetter<AnyRecord>;
 
 /** A step ends with a receipt, so a crash repeats at most one step. */
-const maxStepRecords = 500;
 const maxStepBytes = 4 * 1024 * 1024;
 /** The size of a record that must first be read is unknown. */
 const assumedOriginalBytes = 64 * 1024;
@@ -60,7 +58,7 @@ export async function replayDeadLetters<Letters extends NamedTopic>(
     const { key, value } = letter.record.encoded;
     step.push(letter);
     bytes += isComplete(letter) ? (key?.length ?? 0) + (value?.length ?? 0) : assumedOriginalBytes;
-    if (step.length < maxStepRecords && bytes < maxStepBytes) continue;
+    if (step.length < maxReceiptLetters && bytes < maxStepBytes) continue;
     await replay.send(step);
     [step, bytes] = [[], 0];
   }
@@ -104,7 +102,7 @@ class Replay {
         else this.skipped.push({ partition, offset, reason });
       }),
     );
-    if (sent.length > 0) await this.#receipts.add(sent);
+    if (sent.length > 0) await this.#receipts.add(sent, 'replayed');
     this.replayed += sent.length;
     for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
   }
@@ -145,17 +143,13 @@ class Replay {
   }
 }
 
-/** A broker would delay the record again, or drop it as a duplicate of the one that failed. */
-const deliveryHeaders: readonly string[] = [jobHeaders.delayMs, deduplicateHeader, `${deduplicateHeader}-ms`];
-
 function toReplayed(record: AnyRecord): OutgoingRecord {
-  const isKept = (name: string): boolean => !name.startsWith(headerPrefix) && !deliveryHeaders.includes(name);
   // `headers` groups the values by name, which changes their order.
   const headers =
     record instanceof DecodedRecord
       ? record.listHeaders().map(({ key, value }) => [key, value] as const)
       : Object.entries(record.headers);
-  return { ...record.encoded, headers: headers.filter(([name]) => isKept(name)) };
+  return { ...record.encoded, headers: headers.filter(([name]) => isReplayedHeader(name)) };
 }
 
 function isAboutRecord({ code, kafkaError }: ClientError): boolean {

@@ -11,6 +11,7 @@ import type { Topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { messageOf } from '../support/options/callbacks.ts';
 import { warnIfCompacted } from './dead-letter-topic.ts';
+import { causesOf, describe, fieldOf, textOf } from './thrown.ts';
 
 /** Sends a record through the client, or in a transaction. */
 export type SendRecord = (topic: Topic, record: OutgoingRecord) => Promise<unknown>;
@@ -23,14 +24,48 @@ export interface FailedRecord {
   readonly cause: unknown;
 }
 
-/** The parts to drop from a dead letter that is too large for its topic, tried in this order. */
-export const omissions = [undefined, 'value', 'key,value,headers'] as const;
+/** What to drop from a dead letter that is too large for its topic. */
+interface Omission {
+  readonly omitted: 'value' | 'key,value,headers' | undefined;
+  readonly hasCause: boolean;
+}
+
+/** Tried in this order, so that the cause never displaces a part of the record. */
+export const omissions: readonly Omission[] = ([undefined, 'value', 'key,value,headers'] as const).flatMap(
+  (omitted) => [
+    { omitted, hasCause: true },
+    { omitted, hasCause: false },
+  ],
+);
+
+const causeHeader = '__dlq.errors.cause';
 
 /** Error messages are truncated, because they may quote the whole record. */
 const maxMessageLength = 1000;
+const maxCauseLength = 300;
+const maxLabelLength = 100;
+
+/** An error as `Name [CODE]: message`. It has no stack, whose file names would match searches for text. */
+function summarize(error: unknown, maxLength: number): string {
+  const code = fieldOf(error, 'code');
+  const hasCode = typeof code === 'string' || typeof code === 'number';
+  const label = `${textOf(error, 'name')}${hasCode ? ` [${code}]` : ''}`.trim().slice(0, maxLabelLength);
+  return [label, describe(error).slice(0, maxLength)].filter(Boolean).join(': ');
+}
+
+function errorHeaders(thrown: unknown, hasCause: boolean): Readonly<Record<string, string>> {
+  const causes = causesOf(thrown).map((cause) => summarize(cause, maxCauseLength));
+  const own = messageOf(thrown);
+  const message = (own.endsWith('[object Object]') ? describe(thrown) : own) || (causes[0] ?? '');
+  return {
+    '__dlq.errors.message': message.slice(0, maxMessageLength),
+    ...(hasCause && { [causeHeader]: [summarize(thrown, maxMessageLength), ...causes].join('\nCaused by: ') }),
+  };
+}
 
 /** Copies a record and adds the dead-letter headers that Kafka's share groups use (KIP-1191). */
-export function toDeadLetter(failed: FailedRecord, omitted: (typeof omissions)[number]): OutgoingRecord {
+export function toDeadLetter(failed: FailedRecord, omission: Omission | undefined): OutgoingRecord {
+  const { omitted, hasCause = true } = omission ?? {};
   const { group, attempts, cause } = failed;
   // The handler may have changed the headers.
   const record = failed.record.copy();
@@ -40,11 +75,13 @@ export function toDeadLetter(failed: FailedRecord, omitted: (typeof omissions)[n
     '__dlq.errors.offset': String(record.offset),
     '__dlq.errors.group': group,
     '__dlq.errors.delivery.count': String(attempts),
-    '__dlq.errors.message': messageOf(cause).slice(0, maxMessageLength),
+    ...errorHeaders(cause, hasCause),
   };
   const { key, value } = record.encoded;
+  // A record that is itself a dead letter has the cause of an earlier failure.
+  const own = record.listHeaders().filter(({ key }) => key !== causeHeader);
   const withOwn = (added: Readonly<Record<string, string>>): OutgoingHeaders => [
-    ...record.listHeaders().flatMap(({ key, value }) => (Object.hasOwn(added, key) ? [] : [[key, value] as const])),
+    ...own.flatMap(({ key, value }) => (Object.hasOwn(added, key) ? [] : [[key, value] as const])),
     ...Object.entries(added),
   ];
   // A replay must read what is missing from the source, and recognizes the record there by its timestamp.
@@ -73,12 +110,12 @@ export function isTooLarge(thrown: unknown): boolean {
 
 /** Sends as much of a failed record as the topic accepts. @throws ClientError */
 export async function sendDeadLetter(send: SendRecord, topic: Topic, failed: FailedRecord): Promise<void> {
-  for (const omitted of omissions) {
+  for (const omission of omissions) {
     try {
-      await send(topic, toDeadLetter(failed, omitted));
+      await send(topic, toDeadLetter(failed, omission));
       return;
     } catch (thrown) {
-      if (!isTooLarge(thrown) || omitted === omissions.at(-1)) throw thrown;
+      if (!isTooLarge(thrown) || omission === omissions.at(-1)) throw thrown;
     }
   }
 }

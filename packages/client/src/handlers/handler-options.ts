@@ -14,9 +14,9 @@ export interface RetryPolicy {
    * `connect` fails the consumer.
    *
    * A dead letter is compressed, by default with gzip. It has the headers of its record, and `__dlq.errors.topic`,
-   * `.partition`, `.offset`, `.group`, `.delivery.count` and `.message`. If it is too large, the value is left out, and
-   * then the key and the headers; `__dlq.errors.omitted` says so, and `.timestamp` identifies the record. A failed write is retried without calling the handler
-   * again.
+   * `.partition`, `.offset`, `.group`, `.delivery.count`, `.message` and `.cause`. If it is too large even without
+   * `.cause`, the value is left out, and then the key and the headers; `__dlq.errors.omitted` says so, and `.timestamp`
+   * identifies the record. A failed write is retried without calling the handler again.
    */
   readonly deadLetterTopic?: string | Topic<AnyCodec, AnyCodec> | undefined;
   /** Only with `deadLetterTopic`. A retriable decoding error uses no attempt. Default 5. */

@@ -3,6 +3,7 @@ import { defineOptions, isObject, type Rule } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { invalid } from '../support/errors/client-error.ts';
 import { check, milliseconds, optional, required } from '../support/options/schemas.ts';
+import { deduplicateHeader } from './deduplicate-header.ts';
 
 /**
  * Options of a record that need a StreamBus topic with `streambus.delay.enable=true`.
@@ -19,7 +20,6 @@ export interface DeliveryOptions {
   readonly deduplicate?: string | { readonly id: string; readonly windowMs?: number | undefined } | undefined;
 }
 
-export const deduplicateHeader = 'streambus.deduplicate';
 const maxIdBytes = 255;
 
 export const delayRule: Rule = milliseconds(0, Number.MAX_SAFE_INTEGER);

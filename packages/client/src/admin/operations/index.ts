@@ -15,6 +15,7 @@ export { withRetries } from '../with-retries.ts';
 export { aclProblem } from './acl-problem.ts';
 export * from './acls.ts';
 export * from './configs.ts';
+export * from './dead-letters.ts';
 export * from './describe-groups.ts';
 export * from './group-offsets.ts';
 export { deleteGroup, findCoordinators, type GroupRef, type ListedGroup, listGroups } from './groups.ts';

@@ -1,6 +1,7 @@
 import { is, isObject, warnOnce } from '@streambus/runtime';
 import { ClientError } from '../../support/errors/client-error.ts';
 import type { AnyCodec } from './codec.ts';
+import { receiptTopicOf } from './receipt-topic.ts';
 import { copyTopic, topic as describeTopic, isTopicName, type Topic } from './topic.ts';
 
 /** A topic name, the result of `topic()`, or a pattern that matches topic names. */
@@ -16,11 +17,6 @@ export function isTopic(value: unknown): boolean {
 /** @returns a copy, because the caller may change its object @throws ClientError `CLIENT_INVALID` */
 export function toTopic(given: string | Topic<AnyCodec, AnyCodec>): Topic<AnyCodec, AnyCodec> {
   return typeof given === 'object' && isTopic(given) ? copyTopic(given) : describeTopic(given as string);
-}
-
-/** The topic that lists which dead letters of this topic were replayed. */
-export function receiptTopicOf(deadLetterTopic: string): string {
-  return `${deadLetterTopic}.replayed`;
 }
 
 /** The topics that a consumer reads. */

@@ -41,7 +41,8 @@ export function deadLetterRecord(
     '__dlq.errors.delivery.count': String(deliveryCount),
     '__dlq.errors.message': messages[cause],
   };
-  const own = (copied?.headers ?? []).filter(({ key }) => !Object.hasOwn(context, key));
+  // A record that is itself a client's dead letter has the cause of an earlier failure.
+  const own = (copied?.headers ?? []).filter(({ key }) => !Object.hasOwn(context, key) && key !== '__dlq.errors.cause');
   const added = Object.entries(context).map(([key, value]) => ({ key, value: encoder.encode(value) }));
   const position = needsKey ? encoder.encode(`${groupId}/${topic}-${partition}@${offset}`) : null;
   return { key: copied?.key ?? position, value: copied?.value ?? null, headers: [...own, ...added] };
