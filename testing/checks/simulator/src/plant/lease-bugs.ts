@@ -88,7 +88,7 @@ export const leaseBugs: Readonly<Record<string, LeaseBug>> = {
     shows: /^send: the backlog is not gone/,
     edits: [
       {
-        file: 'packages/client/src/producer/core/producer-core.ts',
+        file: 'packages/client/src/producer/core/pending-batches.ts',
         right: 'if (!batch.absorb(next, maxBytes)) return;',
         wrong: 'return;',
       },
