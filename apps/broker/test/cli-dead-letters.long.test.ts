@@ -63,8 +63,23 @@ it('filters records with a schema by their fields, and selects none that it cann
   const { stdout, stderr } = await run(['dead-letters', 'list', 'typed', '--filter', 'value.total != 50', '--json']);
   expect(JSON.parse(stdout)).toMatchObject([{ offset: 0 }]);
   expect(stderr).toContain('the value at offset 2');
+  const decoded = await run(['dead-letters', 'list', 'typed', '--decode', '--json', '--limit', '1']);
+  expect(JSON.parse(decoded.stdout)).toMatchObject([{ value: '{"total":5}' }]);
   const misspelled = await run(['dead-letters', 'list', 'typed', '--source', 'order']);
   expect(misspelled.stdout).toBe('no dead letter is selected; typed has 3 of orders\n');
+});
+
+it('dismisses what is selected, and everything only with --all', async () => {
+  await run(['topics', 'create', 'stale', '--partitions', '1']);
+  await run(['produce', 'stale', '--from-json'], [0, 1, 2].map((offset) => letter(offset, 'v', 'x')).join(''));
+  const dismiss = (...args: string[]) => run(['dead-letters', 'dismiss', 'stale', ...args]);
+  for (const args of [[], ['--filter', ''], ['--filter', 'value.total gt 100'], ['--all', '--group', 'billing']])
+    expect(await dismiss(...args)).toMatchObject({ code: 2 });
+  expect((await dismiss('--filter', 'partition = 0 and offset = 1')).stdout).toBe('dismissed 1 dead letter\n');
+  expect((await run(['dead-letters', 'list', 'stale', '--include-dismissed'])).stdout).toContain('0-1 (dismissed)');
+  expect(JSON.parse((await dismiss('--all', '--json')).stdout)).toEqual({ dismissed: 2 });
+  const replayed = await run(['dead-letters', 'replay', 'stale', '--source', 'orders']);
+  expect(replayed.stdout).toBe('no dead letter is selected; stale has 3 dismissed (--include-dismissed)\n');
 });
 
 it('names a topic that does not exist', async () => {

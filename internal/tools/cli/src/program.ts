@@ -67,7 +67,7 @@ const clientCommands: readonly CommandEntry[] = [
   {
     name: 'dead-letters',
     section: 'records',
-    summary: 'list records that consumers gave up on, and replay them',
+    summary: 'list, replay or dismiss records that consumers gave up on',
     load: () => import('./commands/dead-letters.ts'),
   },
   {

@@ -68,6 +68,7 @@ const subjects: readonly ((api: ConsoleApp, options: ConsoleOptions) => Promise<
     (await import('./api/overview.ts')).addOverviewRoutes(api, localBroker, { clock, connect, stopping, versionOf }),
   async (api, { clock }) => (await import('./api/topics.ts')).addTopicRoutes(api, clock),
   async (api, options) => (await import('./api/records.ts')).addRecordRoutes(api, options),
+  async (api, options) => (await import('./api/dead-letters.ts')).addDeadLetterRoutes(api, options),
   async (api) => (await import('./api/subjects.ts')).addSubjectRoutes(api),
   async (api) => (await import('./api/delayed.ts')).addDelayedRoutes(api),
   async (api, { logger, clock }) => (await import('./api/queues.ts')).addQueueRoutes(api, logger, clock),

@@ -1,7 +1,9 @@
+import { createHash } from 'node:crypto';
 import { assert, expect, it } from 'vitest';
 import {
   type Cluster,
   type DeadLetterFilter,
+  dismissDeadLetters,
   json,
   listDeadLetters,
   NonRetryableError,
@@ -98,7 +100,67 @@ it('sends each dead letter once, whichever filters select it', async () => {
   expect((await replayDeadLetters(cluster, dead, { ...onlyBob, source, to, includeReplayed: true })).replayed).toBe(1);
 });
 
+it('skips dismissed dead letters until they are asked for', async () => {
+  const { cluster, source, dead } = await fail(orders);
+  await expect(dismissDeadLetters(cluster, dead, { group: undefined })).rejects.toThrow('filter: () => true');
+  const filter: DeadLetterFilter['filter'] = ({ cause }) => cause === 'NonRetryableError: cannot bill bob';
+  expect(await dismissDeadLetters(cluster, dead, { filter })).toEqual({ dismissed: 1 });
+  expect(await keys(cluster, dead)).toEqual(['ann', 'cyd']);
+  expect((await replayDeadLetters(cluster, dead, { source })).replayed).toBe(2);
+  expect(await dismissDeadLetters(cluster, dead, { source })).toEqual({ dismissed: 0 });
+  expect(await keys(cluster, dead, { includeReplayed: true })).toEqual(['ann', 'cyd']);
+  expect((await replayDeadLetters(cluster, dead, { source, includeDismissed: true })).replayed).toBe(1);
+  expect(await keys(cluster, dead, { includeDismissed: true })).toEqual([]);
+});
+
+it('describes whatever was thrown, and drops the cause before the value', async () => {
+  const [source, dead] = [await real.topic(), await real.topic(1, { 'max.message.bytes': 2000 })];
+  const noise = (bytes: number) => createHash('shake256', { outputLength: bytes }).update(`${bytes}`).digest();
+  const refused = Object.assign(new Error('refused'), { code: 'ECONNREFUSED' });
+  const circular = new Error('again');
+  circular.cause = circular;
+  const thrown = [
+    new AggregateError([refused]),
+    { status: 503, request: { token: 'secret' } },
+    circular,
+    new Error('x'.repeat(5000), { cause: refused }),
+    new AggregateError(
+      [200, 201, 202, 203, 204].map((bytes) => noise(bytes).toString('base64')),
+      'large',
+    ),
+  ];
+  const cluster = real.connect();
+  const record = { key: 'ann', value: noise(1200), headers: { '__dlq.errors.cause': 'earlier' } };
+  await cluster.sendAll(
+    source,
+    thrown.map(() => record),
+  );
+  const options = { group: unique('g'), deadLetterTopic: dead, maxAttempts: 1, onError() {} };
+  cluster.run(source, options, ({ offset }) => Promise.reject(thrown[offset]));
+  await expect.poll(() => real.values(dead)).toHaveLength(thrown.length);
+  const letters = await collect(listDeadLetters(cluster, dead));
+  expect(letters.map(({ message, cause }) => [message, cause])).toEqual([
+    ['Error [ECONNREFUSED]: refused', 'AggregateError\nCaused by: Error [ECONNREFUSED]: refused'],
+    ['{ status: 503, request: [Object] }', '{ status: 503, request: [Object] }'],
+    ['again', 'Error: again'],
+    ['x'.repeat(1000), `Error: ${'x'.repeat(1000)}\nCaused by: Error [ECONNREFUSED]: refused`],
+    ['large', 'large'],
+  ]);
+  expect(letters.at(-1)?.record.value).toEqual(record.value);
+});
+
 if (isFull) {
+  it('dismisses more dead letters than one receipt holds', async () => {
+    const dead = await real.topic(2);
+    const cluster = real.connect();
+    await cluster.sendAll(
+      dead,
+      Array.from({ length: 1001 }, (_, index) => ({ key: `${index}`, value: 'x' })),
+    );
+    expect(await dismissDeadLetters(cluster, dead, { filter: () => true })).toEqual({ dismissed: 1001 });
+    expect(await keys(cluster, dead)).toEqual([]);
+  });
+
   it('keeps the receipts of finished steps when it is interrupted', async () => {
     const { cluster, source, dead } = await fail(
       Array.from({ length: 700 }, (_, index) => ({ key: `${index}`, value: 'x' })),

@@ -97,6 +97,7 @@ it.each(methods)('%s leaves out the value of a dead letter that is too large', a
     ['1', 'key,value,headers', '1'],
     ['2', undefined, '1'],
   ]);
+  for (const letter of letters) expect(letter.header('__dlq.errors.cause')).toBe('NonRetryableError: no');
   await expect.poll(() => real.committed(group, name)).toEqual({ 0: 3 });
 });
 

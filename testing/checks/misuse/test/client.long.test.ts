@@ -41,7 +41,7 @@ const missing = { from: { 0: 0 }, onMissing() {} };
 for (const name of ['failed', 'replayed']) await own.admin.createTopic(name, { partitions: 1 });
 const origin = { '__dlq.errors.topic': 'tips', '__dlq.errors.partition': '0', '__dlq.errors.offset': '0' };
 await own.send('failed', { ...record, headers: origin });
-const selection = { source: 'tips', since: new Date(0), includeReplayed: true };
+const selection = { source: 'tips', since: new Date(0), includeReplayed: true, includeDismissed: true };
 
 async function created(t: Trial): Promise<string> {
   const name = t.unique();
@@ -123,6 +123,7 @@ await misuse('@streambus/client', {
     fakeAttempt: () => [{}],
     fakeWorkerStatus: () => [{}],
     listDeadLetters: { args: () => [own, 'failed', selection], complete: firstOf },
+    dismissDeadLetters: () => [own, 'failed', { source: 'tips', since: new Date(0) }],
     replayDeadLetters: () => [own, 'failed', { ...selection, to: 'replayed' }],
     'connect().ping': () => [],
     'connect().send': () => ['parcels', { ...record, headers: { source: 'web' } }],

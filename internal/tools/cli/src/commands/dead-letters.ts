@@ -7,7 +7,13 @@ import { addCommonOptions, type CommonOptions } from '../client/common-options.t
 import { readConnection } from '../client/connection.ts';
 import { requireBroker } from '../client/first-contact.ts';
 import { openClient } from '../client/open-cluster.ts';
-import { createLetterMatcher, type LetterFilter, letterFilterOption } from '../client/schemas/dead-letter-filter.ts';
+import {
+  createLetterMatcher,
+  type LetterFilter,
+  letterFilterOption,
+  toConsumed,
+} from '../client/schemas/dead-letter-filter.ts';
+import { createRecordDecoder, type RecordDecoder } from '../client/schemas/decode-records.ts';
 import { readTime } from '../client/start-position.ts';
 import { createTransport } from '../client/transport.ts';
 import { explain, requireTopics } from '../client/unknown-topic.ts';
@@ -16,6 +22,7 @@ import { printResult } from '../output/result.ts';
 import { formatTable, toCell } from '../output/table.ts';
 import { advise, type OnWarning } from '../output/warning.ts';
 import { toJsonText } from '../records/json-notation.ts';
+import type { ConsumedRecord } from '../records/record.ts';
 import { checkStrictFilter } from '../records/record-filter.ts';
 
 const listExamples = `
@@ -26,11 +33,15 @@ const replayExamples = `
   streambus dead-letters replay orders-failed --source orders --group billing
   streambus dead-letters replay orders-failed --source orders --to orders-again`;
 
+const dismissExamples = `
+  streambus dead-letters dismiss orders-failed --group load-test
+  streambus dead-letters dismiss failed --filter "partition = 0 and offset = 17"`;
+
 const explanation = `
-A dead letter is a copy of a record that a consumer gave up on. Both commands
+A dead letter is a copy of a record that a consumer gave up on. All commands
 select alike, so list shows what replay would send. A replayed record reaches
 every group that reads its destination. The topic TOPIC.replayed remembers
-what was sent, so a second replay sends only the rest.
+what was sent or dismissed, also in the console, so a replay sends the rest.
 
 Examples:`;
 
@@ -47,6 +58,16 @@ interface SelectOptions extends CommonOptions {
   readonly filter?: LetterFilter;
   readonly registry?: string;
   readonly includeReplayed?: true;
+  readonly includeDismissed?: true;
+}
+
+interface ListCommandOptions extends SelectOptions {
+  readonly limit: number;
+  readonly decode?: true;
+}
+
+interface DismissCommandOptions extends SelectOptions {
+  readonly all?: true;
 }
 
 interface ReplayCommandOptions extends SelectOptions {
@@ -58,16 +79,18 @@ interface ReplayCommandOptions extends SelectOptions {
 
 /** `streambus dead-letters …`: records that consumers gave up on. */
 export function define(command: Command, context: CliContext): void {
-  command.addHelpText('after', explanation + listExamples + replayExamples);
+  command.addHelpText('after', explanation + listExamples + replayExamples + dismissExamples);
 
   const list = command
     .command('list')
-    .description('list the dead letters that have not been replayed')
+    .description('list the dead letters that were neither replayed nor dismissed')
     .option('--source <TOPIC>', 'only records that failed in this topic');
-  addSelection(list, context).option('--limit <N>', 'the maximum number of dead letters to list', countOption(1), 100);
+  addSelection(list, context)
+    .option('--limit <N>', 'the maximum number of dead letters to list', countOption(1), 100)
+    .option('--decode', 'show keys and values that have a schema as JSON');
   addCommonOptions(list);
   list.addHelpText('after', explanation + listExamples);
-  list.action((topic: string, options: SelectOptions & { readonly limit: number }) => runList(topic, options, context));
+  list.action((topic: string, options: ListCommandOptions) => runList(topic, options, context));
 
   const replay = command
     .command('replay')
@@ -80,9 +103,24 @@ export function define(command: Command, context: CliContext): void {
   addCommonOptions(replay);
   replay.addHelpText('after', explanation + replayExamples);
   replay.action((topic: string, options: ReplayCommandOptions) => runReplay(topic, options, context));
+
+  const dismiss = command
+    .command('dismiss')
+    .description('mark dead letters so that list and replay skip them; they stay in their topic')
+    .option('--source <TOPIC>', 'only records that failed in this topic');
+  addConditions(dismiss, context).option('--all', 'dismiss all that were not replayed');
+  addCommonOptions(dismiss);
+  dismiss.addHelpText('after', explanation + dismissExamples);
+  dismiss.action((topic: string, options: DismissCommandOptions) => runDismiss(topic, options, context));
 }
 
-function addSelection(command: Command, { clock }: CliContext): Command {
+function addSelection(command: Command, context: CliContext): Command {
+  return addConditions(command, context)
+    .option('--include-replayed', 'also dead letters that were replayed before')
+    .option('--include-dismissed', 'also dead letters that were dismissed');
+}
+
+function addConditions(command: Command, { clock }: CliContext): Command {
   return command
     .argument('<TOPIC>', 'name of the dead-letter topic')
     .option('--group <GROUP>', 'only records that failed in this group')
@@ -94,26 +132,24 @@ function addSelection(command: Command, { clock }: CliContext): Command {
       'only dead letters that match, such as "value.total > 100" or text of the error',
       onlyOnce(letterFilterOption),
     )
-    .option('--registry <URL>', 'the schema registry that decodes records for --filter (default: that of the brokers)')
-    .option('--include-replayed', 'also dead letters that were replayed before');
+    .option('--registry <URL>', 'the schema registry that decodes records (default: that of the brokers)');
 }
 
-async function runList(
-  topic: string,
-  options: SelectOptions & { readonly limit: number },
-  context: CliContext,
-): Promise<void> {
+async function runList(topic: string, options: ListCommandOptions, context: CliContext): Promise<void> {
   const { listDeadLetters } = await import('@streambus/client');
   await withSelection(
     `cannot list the dead letters of ${topic}`,
     [topic],
     options,
     context,
-    async (cluster, selection) => {
+    async (cluster, selection, decoder) => {
       const letters: ReturnType<typeof toJson>[] = [];
       let total = 0;
-      for await (const letter of listDeadLetters(cluster, topic, selection))
-        if (++total <= options.limit) letters.push(toJson(letter));
+      for await (const letter of listDeadLetters(cluster, topic, selection)) {
+        if (++total > options.limit) continue;
+        const [decoded] = options.decode ? await decoder().decode([toConsumed(letter)]) : [];
+        letters.push(toJson(letter, decoded ?? letter.record));
+      }
       printResult(context, options, letters, total === 0 ? await describeUnselected(cluster, topic) : toTable(letters));
       if (total > options.limit)
         advise(context, `these are ${options.limit} of ${total} dead letters; --limit lists more`, 'SB_LIST_LIMITED');
@@ -127,7 +163,7 @@ async function runReplay(topic: string, options: ReplayCommandOptions, context: 
   await withSelection(`cannot replay ${topic}`, [topic, to], options, context, async (cluster, selection) => {
     const result = await replayDeadLetters(cluster, topic, { ...selection, source, to, overwrite, trustOffsets });
     const { replayed, skipped } = result;
-    const done = `replayed ${replayed} dead ${replayed === 1 ? 'letter' : 'letters'} to ${to}\n`;
+    const done = `replayed ${countLetters(replayed)} to ${to}\n`;
     printResult(
       context,
       options,
@@ -142,24 +178,61 @@ async function runReplay(topic: string, options: ReplayCommandOptions, context: 
   });
 }
 
+async function runDismiss(topic: string, options: DismissCommandOptions, context: CliContext): Promise<void> {
+  const { source, group, since, filter, all = false } = options;
+  // An unset shell variable or a misread expression would select more than was meant.
+  if (filter !== undefined && filter.matches.expression === undefined)
+    throw new CliError('CLI_USAGE', '--filter is empty');
+  checkStrictFilter(filter?.matches, { strict: true });
+  const hasCondition = (source ?? group ?? since ?? filter) !== undefined;
+  if (all === hasCondition)
+    throw new CliError(
+      'CLI_USAGE',
+      'select dead letters either with --source, --group, --since or --filter, or with --all',
+    );
+  const { dismissDeadLetters } = await import('@streambus/client');
+  await withSelection(
+    `cannot dismiss dead letters of ${topic}`,
+    [topic],
+    options,
+    context,
+    async (cluster, selection) => {
+      const { dismissed } = await dismissDeadLetters(cluster, topic, {
+        ...selection,
+        ...(all && { filter: () => true }),
+      });
+      const done = `dismissed ${countLetters(dismissed)}\n`;
+      printResult(context, options, { dismissed }, dismissed > 0 ? done : await describeUnselected(cluster, topic));
+    },
+  );
+}
+
+function countLetters(count: number): string {
+  return `${count} dead ${count === 1 ? 'letter' : 'letters'}`;
+}
+
 async function withSelection(
   what: string,
   topics: readonly string[],
   options: SelectOptions,
   context: CliContext,
-  use: (cluster: Cluster, selection: DeadLetterFilter) => Promise<void>,
+  use: (cluster: Cluster, selection: DeadLetterFilter, decoder: () => RecordDecoder) => Promise<void>,
 ): Promise<void> {
-  const { source, group, since, filter, registry, includeReplayed } = options;
+  const { source, group, since, filter, registry, includeReplayed, includeDismissed } = options;
   const connection = await requireBroker(await readConnection(options, context), what);
   await requireTopics(createTransport(connection, what), what, topics);
   checkStrictFilter(filter?.matches, options);
   const notice: OnWarning = (text, code) => advise(context, text, code);
-  using matcher = filter && createLetterMatcher(filter, registry, connection, notice);
+  let opened: RecordDecoder | undefined;
+  const decoder = (): RecordDecoder => (opened ??= createRecordDecoder(registry, connection, notice));
+  using _decoder = { [Symbol.dispose]: () => opened?.close() };
+  const matches = filter && createLetterMatcher(filter, decoder(), notice);
   await using cluster = await openClient(connection, { timeoutMs });
   const signal = context.stopSignal();
   const sinceDate = since === undefined ? undefined : new Date(since);
   try {
-    await use(cluster, { source, group, since: sinceDate, filter: matcher?.matches, includeReplayed, signal });
+    const included = { ...(includeReplayed && { includeReplayed }), ...(includeDismissed && { includeDismissed }) };
+    await use(cluster, { source, group, since: sinceDate, filter: matches, ...included, signal }, decoder);
   } catch (thrown) {
     if (signal.aborted) throw new CliError('CLI_FAILED', `${what}: interrupted by ${signal.reason} before the end`);
     // Up to three topics are involved, and the client's message names the one.
@@ -174,29 +247,44 @@ async function withSelection(
 async function describeUnselected(cluster: Cluster, topic: string): Promise<string> {
   const { listDeadLetters } = await import('@streambus/client');
   const counts = new Map<string, number>();
-  for await (const { source, isReplayed } of listDeadLetters(cluster, topic, { includeReplayed: true })) {
-    const kind = isReplayed
-      ? 'replayed before (--include-replayed)'
-      : `of ${toCell(source?.topic ?? 'an unknown source')}`;
+  for await (const letter of listDeadLetters(cluster, topic, { includeReplayed: true, includeDismissed: true })) {
+    const kind = kindOf(letter);
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
   }
   const kinds = [...counts].slice(0, maxShownItems).map(([kind, count]) => `${count} ${kind}`);
   return `no dead letter is selected; ${topic} has ${kinds.join(', ') || 'none'}\n`;
 }
 
+function kindOf({ source, isReplayed, isDismissed }: DeadLetter): string {
+  if (isReplayed) return 'replayed before (--include-replayed)';
+  return isDismissed ? 'dismissed (--include-dismissed)' : `of ${toCell(source?.topic ?? 'an unknown source')}`;
+}
+
+/** The message and the last cause, which is the deepest. */
+function summarizeError(message: string | null, cause: string | null): string {
+  const deepest = cause?.split('\nCaused by: ').slice(1).at(-1);
+  if (deepest === undefined) return cut(message || cause || '-');
+  return cause?.includes(`\nCaused by: ${message}`) ? cut(deepest) : `${cut(message ?? '-')}: ${cut(deepest)}`;
+}
+
 function toTable(letters: readonly ReturnType<typeof toJson>[]): string {
-  const rows = letters.map(({ partition, offset, time, source, group, key, message, isReplayed }) => [
-    `${partition}-${offset}${isReplayed ? ' (replayed)' : ''}`,
-    time,
-    source === null ? '-' : `${source.topic}-${source.partition}@${source.offset}`,
-    group ?? '-',
-    cut(typeof key === 'string' ? key : (key?.base64 ?? '-')),
-    cut(message ?? '-'),
-  ]);
+  const rows = letters.map(
+    ({ partition, offset, time, source, group, key, message, cause, isReplayed, isDismissed }) => [
+      `${partition}-${offset}${isReplayed ? ' (replayed)' : ''}${isDismissed ? ' (dismissed)' : ''}`,
+      time,
+      source === null ? '-' : `${source.topic}-${source.partition}@${source.offset}`,
+      group ?? '-',
+      cut(typeof key === 'string' ? key : (key?.base64 ?? '-')),
+      summarizeError(message, cause),
+    ],
+  );
   return formatTable(['POSITION', 'TIME', 'SOURCE', 'GROUP', 'KEY', 'ERROR'], rows);
 }
 
-function toJson({ record, source, group, attempts, message, isReplayed }: DeadLetter) {
+function toJson(
+  { record, source, group, attempts, message, cause, isReplayed, isDismissed = false }: DeadLetter,
+  { key, value }: Pick<ConsumedRecord, 'key' | 'value'>,
+) {
   return {
     partition: record.partition,
     offset: record.offset,
@@ -205,9 +293,11 @@ function toJson({ record, source, group, attempts, message, isReplayed }: DeadLe
     group: group ?? null,
     attempts: attempts ?? null,
     message: message ?? null,
+    cause: cause ?? null,
     isReplayed,
-    key: toJsonText(record.key),
-    value: toJsonText(record.value),
+    isDismissed,
+    key: toJsonText(key),
+    value: toJsonText(value),
   };
 }
 

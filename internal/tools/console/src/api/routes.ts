@@ -1,6 +1,7 @@
 import type { Route } from '../http/route.ts';
 import { accessRoutes } from './access.ts';
 import { clusterRoutes } from './cluster.ts';
+import { deadLetterRoutes } from './dead-letters.ts';
 import { delayedRoutes } from './delayed.ts';
 import { groupRoutes } from './groups.ts';
 import { overviewRoutes } from './overview.ts';
@@ -15,6 +16,7 @@ export const apiRoutes = {
   overview: overviewRoutes,
   topics: topicRoutes,
   records: recordRoutes,
+  deadLetters: deadLetterRoutes,
   delayed: delayedRoutes,
   queues: queueRoutes,
   schedules: scheduleRoutes,

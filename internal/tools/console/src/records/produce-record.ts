@@ -26,6 +26,7 @@ export async function produceRecord(
   ports: { readonly clock: Clock; readonly random: Random },
   topic: string,
   record: z.infer<typeof newRecord>,
+  { refusesDuplicate = false }: { readonly refusesDuplicate?: boolean } = {},
 ): Promise<ProducedRecord> {
   const { cluster } = context.var;
   let { partitions, id: topicId = '' } = await findTopic(cluster, topic, 'Write');
@@ -58,6 +59,8 @@ export async function produceRecord(
       throw new ConsoleError(500, 'INTERNAL_ERROR', 'the response of the leader has no result for the record');
     if (!leaderNotReady.includes(result.errorCode) || ports.clock.monotonicMs() >= endMs) {
       requireSuccess(result.errorCode, `partition ${chosen} of ${topic}`, 'Write', result.errorMessage);
+      if (refusesDuplicate && result.duplicateRecords.length > 0)
+        throw new ConsoleError(409, 'DUPLICATE_RESOURCE', `the queue ${topic} has a job with this id`);
       return { partition: chosen, offset: result.baseOffset };
     }
     await delay(ports.clock, backoffMs(failures, backoffBounds, ports.random));

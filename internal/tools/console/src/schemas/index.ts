@@ -17,6 +17,7 @@ export type {
   SnippetList,
 } from './cluster.ts';
 export type { Failure, Session } from './common.ts';
+export type { DeadLetterPosition, DeadLetterReplay, DeadLetterStates } from './dead-letters.ts';
 export type { DelayedList, DelayedRecord } from './delayed.ts';
 export type {
   GroupDescription,
@@ -33,13 +34,14 @@ export type {
   HoldList,
   JobDescription,
   JobPage,
-  JobState,
   JobSummary,
   KeyList,
   QueuePage,
   QueueStatus,
   QueueSummary,
   RetriedMatches,
+  JobCounts,
+  ListedState,
 } from './queues.ts';
 export type {
   ContentSchema,

@@ -53,6 +53,7 @@ const titles: Readonly<Record<keyof typeof apiRoutes, string>> = {
   overview: 'Overview',
   topics: 'Topics',
   records: 'Records',
+  deadLetters: 'Dead letters',
   delayed: 'Delayed records',
   queues: 'Queues',
   schedules: 'Schedules',

@@ -27,7 +27,12 @@ export interface LetterPosition {
 export const deadLetterPrefix = '__dlq.errors.';
 
 /** A broker would delay the record again, or drop it as a duplicate of the one that failed. */
-const deliveryHeaders: readonly string[] = [jobHeaders.delayMs, deduplicateHeader, `${deduplicateHeader}-ms`];
+const deliveryHeaders: readonly string[] = [
+  jobHeaders.delayMs,
+  jobHeaders.addId,
+  deduplicateHeader,
+  `${deduplicateHeader}-ms`,
+];
 
 export function isReplayedHeader(name: string): boolean {
   return !name.startsWith(deadLetterPrefix) && !deliveryHeaders.includes(name);

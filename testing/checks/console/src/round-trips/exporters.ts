@@ -22,6 +22,7 @@ export const withoutPartner: Readonly<Record<string, readonly string[]>> = {
     'topics create|alter|delete',
     'groups alter|reset|delete|delete-offsets',
     'records delete',
+    'dead-letters dismiss',
     'queues create|delete|add|retry|promote|cancel|discard|empty|pause|resume|rate-limit|schedule',
     'delayed deliver|delete',
     'schedules create|pause|resume|run|delete',
@@ -53,7 +54,8 @@ export const withoutPartner: Readonly<Record<string, readonly string[]>> = {
     'GET /groups/:group',
     'GET /groups/:group/partitions',
     'GET /queues/:queue',
-    'GET /queues/:queue/keys|holds',
+    'GET /queues/:queue/keys|holds|counts',
+    'queues count',
     'GET /subjects/:subject/changes',
   ),
   'It lists names, without the content or the secrets that would recreate them.': each(

@@ -79,6 +79,7 @@ const queues: readonly Step[] = [
   ...json('queues resume mails', 'queues rate-limit mails --remove', 'queues empty mails --yes'),
   ...json('queues delete missing --if-exists'),
   ...json('queues add reports {} --key tenant --priority high --keep 1h', 'queues keys reports'),
+  ...json('queues count reports --key tenant'),
   ...json('queues schedule reports sync --every 1d --id sync --key tenant', 'queues holds hooks'),
   ...json(
     'queues jobs hooks --state completed',
@@ -93,6 +94,7 @@ const delays: readonly Step[] = [
   ...json('delayed deliver reminders $first', 'delayed delete reminders $second'),
   ...plain('delayed delete reminders $second'),
   ...json('dead-letters list payments-failed', 'dead-letters replay payments-failed --source payments'),
+  ...json('dead-letters dismiss payments-failed --all'),
   ...json('schedules create report --topic orders --cron @yearly --dry-run'),
   ...json('schedules create report --topic orders --cron @yearly --key a --value b', 'schedules list'),
   ...['pause', 'resume', 'run', 'delete'].flatMap((action) => json(`schedules ${action} report`)),

@@ -4,8 +4,7 @@ import type { OnWarning } from '../../output/warning.ts';
 import type { ConsumedRecord } from '../../records/record.ts';
 import { filterOption, type RecordFilter } from '../../records/record-filter.ts';
 import { schemaHeaderOf } from '../../records/schema-header.ts';
-import type { ClientConnection } from '../client-connection.ts';
-import { createRecordDecoder } from './decode-records.ts';
+import type { RecordDecoder } from './decode-records.ts';
 
 /** The value of `--filter`. */
 export interface LetterFilter {
@@ -25,22 +24,17 @@ export function letterFilterOption(expression: string): LetterFilter {
  */
 export function createLetterMatcher(
   { matches, structured }: LetterFilter,
-  registry: string | undefined,
-  connection: ClientConnection,
+  decoder: RecordDecoder,
   notice: OnWarning,
-): { matches(letter: DeadLetter): Promise<boolean> } & Disposable {
+): (letter: DeadLetter) => Promise<boolean> {
   if (matches.advice !== undefined) notice(matches.advice, 'SB_AMBIGUOUS_FILTER');
-  const decoder = createRecordDecoder(registry, connection, notice);
-  return {
-    async matches(letter) {
-      const raw = toConsumed(letter);
-      // A binary key often looks like a schema id, so it is decoded only for its fields.
-      const key = structured.includes('key') ? raw.key : null;
-      const [decoded = raw] = await decoder.decode([{ ...raw, key }]);
-      if (structured.some((part) => decoded[part] === raw[part] && hasSchema(raw, part))) return false;
-      return matches({ ...decoded, key: decoded.key ?? raw.key });
-    },
-    [Symbol.dispose]: () => decoder.close(),
+  return async (letter) => {
+    const raw = toConsumed(letter);
+    // A binary key often looks like a schema id, so it is decoded only for its fields.
+    const key = structured.includes('key') ? raw.key : null;
+    const [decoded = raw] = await decoder.decode([{ ...raw, key }]);
+    if (structured.some((part) => decoded[part] === raw[part] && hasSchema(raw, part))) return false;
+    return matches({ ...decoded, key: decoded.key ?? raw.key });
   };
 }
 
@@ -50,7 +44,7 @@ function hasSchema(record: ConsumedRecord, part: 'key' | 'value'): boolean {
 }
 
 /** Its topic is the source, whose settings name the context of the schema ids. */
-function toConsumed({ record, source }: DeadLetter): ConsumedRecord {
+export function toConsumed({ record, source }: DeadLetter): ConsumedRecord {
   const { partition, offset, timestamp, key, value } = record;
   const headers = Object.entries(record.headers).flatMap(([name, values]) =>
     [values].flat().map((each) => [Buffer.from(name), each] as const),

@@ -1,4 +1,4 @@
-import type { RecordBytes } from '@streambus/console/schemas';
+import type { FoundRecord, RecordBytes } from '@streambus/console/schemas';
 
 /** How keys and values are shown. */
 export type ContentFormat = 'json' | 'text' | 'hex';
@@ -76,4 +76,9 @@ export function indentJson(text: string): string | undefined {
     if (part === ':') return ': ';
     return /^[[{]/.test(part) ? part.replace(/\s+/g, '') : part;
   });
+}
+
+/** Whether only the beginning of some content is here. */
+export function hasCut({ key, value, headers }: FoundRecord): boolean {
+  return [key, value, ...headers.map((header) => header.value)].some((content) => content?.isCut === true);
 }

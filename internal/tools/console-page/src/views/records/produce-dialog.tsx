@@ -1,307 +1,133 @@
 import { useSignal } from '@preact/signals';
-import type { FoundRecord, NewRecord, ProducedRecord, RecordBytes, Topic } from '@streambus/console/schemas';
-import type { ComponentChildren } from 'preact';
-import { send } from '../../api/request.ts';
+import type { DeadLetterReplay, FoundRecord, NewRecord, ProducedRecord, Topic } from '@streambus/console/schemas';
+import { useAction } from '../../api/action.ts';
+import { ApiError, get, send } from '../../api/request.ts';
 import { useResource } from '../../api/resource.ts';
-import { Dialog, FormDialog } from '../../parts/dialog.tsx';
+import { Dialog } from '../../parts/dialog.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
-import { Check, Field } from '../../parts/field.tsx';
-import { countOf, formatCount } from '../../parts/format.ts';
-import { notify } from '../../parts/notices.tsx';
+import { Check } from '../../parts/field.tsx';
 import { linkTo } from '../../shell/router.ts';
-import { contentBySchema, SchemaChoiceFields, textBySchema, useSchemaChoice } from './record-schema.tsx';
-
-/** The headers of KIP-1191, which share groups and the client add to a dead letter. */
-const prefix = '__dlq.errors.';
-
-/** Content without a schema. */
-type PlainContent = NonNullable<NewRecord['headers']>[number]['value'];
-
-interface HeaderRow {
-  readonly name: string;
-  readonly value: string;
-  /** The original value, which may be binary. */
-  readonly content?: RecordBytes;
-  /** Whether the original has an empty name, unlike a row that is not filled in. */
-  readonly isUnnamed?: boolean;
-}
-
-interface ProduceProperties {
-  readonly topic: string;
-  readonly partitions: number;
-  /** The record that the form is prefilled with. */
-  readonly model: FoundRecord | undefined;
-  readonly onClose: () => void;
-}
+import { hasCut } from './content.ts';
+import { type DeadLetter, readDeadLetter, resolveLetter } from './dead-letters.ts';
+import { ProduceForm, type ProduceProperties } from './produce-form.tsx';
 
 /** A dead letter goes back to the topic in which it failed; any other record goes to `topic`. */
 export function ProduceDialog(properties: ProduceProperties) {
-  const letter = properties.model && readDeadLetter(properties.model);
-  if (letter === undefined) return <ProduceForm {...properties} modelPartition={properties.model?.partition} />;
-  return <ReturnDialog letter={letter} onClose={properties.onClose} />;
+  const { topic, model, onClose } = properties;
+  const letter = model && readDeadLetter(model);
+  if (letter !== undefined) return <ReturnDialog topic={topic} letter={letter} onClose={onClose} />;
+  const produce = (record: NewRecord) =>
+    send<ProducedRecord>('POST', `/topics/${encodeURIComponent(topic)}/records`, record);
+  return <ProduceForm {...properties} modelPartition={model?.partition} onSend={produce} />;
 }
 
-function ReturnDialog({ letter, onClose }: { readonly letter: DeadLetter; readonly onClose: () => void }) {
-  const { topic, partition, offset, record } = letter;
-  const described = useResource<Topic>(`/topics/${topic}`);
-  const original = linkTo(['topics', topic, 'records', partition, offset]);
+/** Each is offered once the broker has refused the replay with its code. */
+const overrides = [
+  {
+    code: 'RECEIPTS_UNAVAILABLE',
+    option: 'withoutReceipt',
+    label: 'Send it without a receipt; a replay may send it too',
+  },
+  { code: 'ALREADY_RESOLVED', option: 'again', label: 'Send it although it was replayed or dismissed' },
+  { code: 'MAY_OVERWRITE', option: 'overwrite', label: 'Allow it to replace newer values of its key' },
+] as const;
+
+interface LetterProperties {
+  readonly letter: DeadLetter;
+  readonly onClose: () => void;
+}
+
+function ReturnDialog({ topic, letter, onClose }: LetterProperties & { readonly topic: string }) {
+  const { source, partition } = letter;
+  const described = useResource<Topic>(`/topics/${source}`);
   // Dead letters often omit the value. Sending that back would be a tombstone, which deletes the key.
-  if (record.value === null) {
+  const model = useSignal(letter.record.value === null ? undefined : letter.record);
+  const refusals = useSignal<readonly string[]>([]);
+  const chosen = useSignal<Pick<DeadLetterReplay, (typeof overrides)[number]['option']>>({});
+  const replay = async (record: NewRecord): Promise<ProducedRecord> => {
+    try {
+      return await resolveLetter<ProducedRecord>('replay', topic, letter.record, { source, record, ...chosen.value });
+    } catch (thrown) {
+      if (thrown instanceof ApiError) refusals.value = [...refusals.value, thrown.code];
+      throw thrown;
+    }
+  };
+  if (model.value === undefined)
     return (
-      <Dialog title="This dead letter has no value" onClose={onClose}>
-        <p>
-          Open{' '}
-          <a href={original} onClick={onClose}>
-            the failed record in {topic}
-          </a>
-          , and produce that one again.
-        </p>
-        <div class="buttons">
-          <button type="button" onClick={onClose}>
-            Close
-          </button>
-        </div>
-      </Dialog>
+      <NoValueDialog
+        letter={letter}
+        onClose={onClose}
+        onLoad={(original) => {
+          model.value = original;
+        }}
+      />
     );
-  }
   return (
     <ProduceForm
-      topic={topic}
+      topic={source}
       partitions={described.value.value?.partitions ?? 0}
-      model={record}
+      model={model.value}
       modelPartition={/^\d{1,9}$/.test(partition) ? Number(partition) : undefined}
+      onSend={replay}
       onClose={onClose}
+      footer={overrides
+        .filter(({ code }) => refusals.value.includes(code))
+        .map(({ option, label }) => (
+          <Check key={option} label={label}>
+            <input
+              type="checkbox"
+              onChange={({ currentTarget }) => {
+                chosen.value = { ...chosen.value, [option]: currentTarget.checked };
+              }}
+            />
+          </Check>
+        ))}
     >
       <p>
         This dead letter goes back to the topic in which it failed, without its <code>__dlq.errors</code> headers. All
-        groups that read that topic receive it.
+        groups that read that topic receive it. It then counts as replayed, also if you edit it.
       </p>
+      {letter.record.value === null && letter.timestamp === '' && (
+        <p>Check the content: if {source} was recreated, another record has the offset of the one that failed.</p>
+      )}
       <ErrorText error={described.error.value} />
     </ProduceForm>
   );
 }
 
-interface FormProperties extends ProduceProperties {
-  /** The partition of the model in `topic`. The hash of its key may name another, because clients differ in their hashes. */
-  readonly modelPartition: number | undefined;
-  readonly children?: ComponentChildren;
-}
-
-const asModel = 'model';
-
-function ProduceForm({ topic, partitions, model, modelPartition, onClose, children }: FormProperties) {
-  const keySchema = useSchemaChoice(topic, 'key', model?.key);
-  const valueSchema = useSchemaChoice(topic, 'value', model?.value);
-  const isTombstone = useSignal(model?.value === null);
-  const isWithoutKey = useSignal(false);
-  const headers = useSignal<readonly HeaderRow[]>(
-    model?.headers.map(({ name, value }) => ({ name, value: textOf(value), content: value, isUnnamed: name === '' })) ??
-      [],
-  );
-  const produce = async (fields: FormData): Promise<void> => {
-    const text = (name: string): string => String(fields.get(name) ?? '').replaceAll('\r\n', '\n');
-    const key = isWithoutKey.value
-      ? null
-      : (contentBySchema(keySchema, model?.key, text('key')) ??
-        unchanged(model?.key, text('key'), '') ??
-        (text('key') === '' ? null : text('key')));
-    const value = isTombstone.value
-      ? null
-      : (contentBySchema(valueSchema, model?.value, text('value')) ??
-        unchanged(model?.value, text('value')) ??
-        text('value'));
-    const outdated = [
-      ...(hasLostSchema(key, model?.key) ? ['__key_schema_id'] : []),
-      ...(hasLostSchema(value, model?.value) ? ['__value_schema_id'] : []),
-    ];
-    const partition = choosePartition(text('partition'), isSame(key, model?.key) ? modelPartition : undefined);
-    const record: NewRecord = {
-      key,
-      value,
-      headers: headers.value.filter((header) => isSent(header) && !outdated.includes(header.name)).map(toHeader),
-      ...(partition !== undefined && { partition }),
-    };
-    const path = `/topics/${encodeURIComponent(topic)}/records`;
-    const produced = await send<ProducedRecord>('POST', path, record);
-    notify(`Appended to partition ${produced.partition} at offset ${formatCount(produced.offset)}.`);
-  };
-  // Such a key shows as an empty field, like a null key.
-  const isKeyHidden = model !== undefined && model.key !== null && textOf(model.key) === '';
+function NoValueDialog({
+  letter,
+  onLoad,
+  onClose,
+}: LetterProperties & { readonly onLoad: (original: FoundRecord) => void }) {
+  const { source, partition, offset, timestamp } = letter;
+  const load = useAction(async () => {
+    const place = `${encodeURIComponent(partition)}/records/${encodeURIComponent(offset)}`;
+    const original = await get<FoundRecord>(`/topics/${source}/partitions/${place}`);
+    if (timestamp !== '' && timestamp !== `${original.timeMs}`)
+      throw new Error(`${source} no longer has the record that failed.`);
+    if (hasCut(original))
+      throw new Error('The record is too large for this form. Use "streambus dead-letters replay".');
+    onLoad(original);
+  });
   return (
-    <FormDialog title={`Produce a record to ${topic}`} submit="Produce" isWide onSubmit={produce} onClose={onClose}>
-      {children}
-      <div class="fields">
-        <Field label="Key" hint={isKeyHidden ? undefined : 'Empty: no key'}>
-          <input
-            name="key"
-            autocomplete="off"
-            spellcheck={false}
-            disabled={isWithoutKey.value}
-            placeholder={hintOf(model?.key)}
-            defaultValue={textBySchema(keySchema, model?.key) ?? textOf(model?.key)}
-          />
-        </Field>
-        <Field label="Partition">
-          <select name="partition">
-            {modelPartition !== undefined && (
-              <option value={asModel}>{modelPartition}, unless the key is changed</option>
-            )}
-            <option value="">By the key</option>
-            {Array.from({ length: partitions }, (_, partition) => (
-              <option key={partition} value={partition}>
-                {partition}
-              </option>
-            ))}
-          </select>
-        </Field>
+    <Dialog title="This dead letter has no value" onClose={onClose}>
+      <p>
+        Its content can be loaded from{' '}
+        <a href={linkTo(['topics', source, 'records', partition, offset])} onClick={onClose}>
+          the failed record in {source}
+        </a>
+        .
+      </p>
+      <ErrorText error={load.error.value} />
+      <div class="buttons">
+        <button type="button" onClick={onClose}>
+          Close
+        </button>
+        <button type="button" class="primary" disabled={load.isBusy.value} onClick={() => load.run()}>
+          Load the record
+        </button>
       </div>
-      {isKeyHidden && (
-        <Check label="Without the key">
-          <input
-            type="checkbox"
-            checked={isWithoutKey.value}
-            onChange={({ currentTarget }) => {
-              isWithoutKey.value = currentTarget.checked;
-            }}
-          />
-        </Check>
-      )}
-      {keySchema.subject.value !== '' && <SchemaChoiceFields choice={keySchema} />}
-      <SchemaChoiceFields choice={valueSchema} />
-      <Field label="Value">
-        <textarea
-          name="value"
-          rows={8}
-          spellcheck={false}
-          disabled={isTombstone.value}
-          placeholder={hintOf(model?.value)}
-          defaultValue={textBySchema(valueSchema, model?.value) ?? textOf(model?.value)}
-        />
-      </Field>
-      <Check label="Tombstone: no value, which deletes the key on a compacted topic">
-        <input
-          type="checkbox"
-          checked={isTombstone.value}
-          onChange={({ currentTarget }) => {
-            isTombstone.value = currentTarget.checked;
-          }}
-        />
-      </Check>
-      <HeaderFields
-        headers={headers.value}
-        onChange={(changed) => {
-          headers.value = changed;
-        }}
-      />
-    </FormDialog>
+    </Dialog>
   );
-}
-
-/** @returns undefined to let the key choose */
-function choosePartition(choice: string, ofModel: number | undefined): number | undefined {
-  if (choice === asModel) return ofModel;
-  return choice === '' ? undefined : Number(choice);
-}
-
-function isSent({ name, isUnnamed }: HeaderRow): boolean {
-  return name !== '' || isUnnamed === true;
-}
-
-function toHeader({ name, value, content }: HeaderRow): { name: string; value: PlainContent } {
-  return { name, value: content === null && value === '' ? null : (unchanged(content, value) ?? value) };
-}
-
-function isSame(sent: NewRecord['value'], original: RecordBytes | undefined): boolean {
-  if (sent === null) return original === null;
-  if (typeof sent === 'string') return sent === original?.text;
-  return 'base64' in sent && sent.base64 === original?.base64;
-}
-
-/** Whether plain text replaces content that had a schema, so that a schema id in a header no longer describes it. */
-function hasLostSchema(sent: NewRecord['value'], original: RecordBytes | undefined): boolean {
-  const isBinary = original?.decoded !== undefined && original.schema?.type !== 'JSON';
-  return isBinary && typeof sent === 'string' && !isSame(sent, original);
-}
-
-function HeaderFields({
-  headers,
-  onChange,
-}: {
-  readonly headers: readonly HeaderRow[];
-  readonly onChange: (headers: readonly HeaderRow[]) => void;
-}) {
-  const change = (index: number, part: Partial<HeaderRow>): void =>
-    onChange(headers.map((header, at) => (at === index ? { ...header, ...part } : header)));
-  return (
-    <fieldset class="header-fields">
-      <legend class="unseen">Headers</legend>
-      {headers.map(({ name, value, content }, index) => (
-        <div key={index}>
-          <input
-            aria-label={`Name of header ${index + 1}`}
-            placeholder="Header"
-            value={name}
-            onInput={({ currentTarget }) => change(index, { name: currentTarget.value })}
-          />
-          <input
-            aria-label={`Value of header ${index + 1}`}
-            placeholder={hintOf(content) ?? 'Value'}
-            value={value}
-            onInput={({ currentTarget }) => change(index, { value: currentTarget.value })}
-          />
-          <button
-            type="button"
-            aria-label={`Remove header ${index + 1}`}
-            onClick={() => onChange(headers.filter((_, at) => at !== index))}
-          >
-            ×
-          </button>
-        </div>
-      ))}
-      <button type="button" class="plain" onClick={() => onChange([...headers, { name: '', value: '' }])}>
-        Add a header
-      </button>
-    </fieldset>
-  );
-}
-
-function textOf(content: RecordBytes | undefined): string {
-  return content?.text ?? '';
-}
-
-/** Describes what is sent if the field is left empty. */
-function hintOf(content: RecordBytes | undefined): string | undefined {
-  if (content === undefined || content === null || textOf(content) !== '') return undefined;
-  return content.size === 0 ? 'Empty, as in the record' : `${countOf(content.size, 'byte')}, as in the record`;
-}
-
-/** Returns the content of the record unless something else was written. Form fields have no binary content, and change line breaks. */
-function unchanged(
-  content: RecordBytes | undefined,
-  written: string,
-  lineBreak: '' | '\n' = '\n',
-): PlainContent | undefined {
-  if (content === undefined || content === null) return undefined;
-  const { text, base64 = '' } = content;
-  if (text === undefined) return written === '' ? { base64 } : undefined;
-  return written === text.replace(/\r\n?|\n/g, lineBreak) || written === text ? text : undefined;
-}
-
-/** The failed record that a dead letter stands for. */
-interface DeadLetter {
-  readonly topic: string;
-  readonly partition: string;
-  readonly offset: string;
-  /** The dead letter without the headers that describe the failure. */
-  readonly record: FoundRecord;
-}
-
-/** Returns undefined for any other record. */
-function readDeadLetter(record: FoundRecord): DeadLetter | undefined {
-  const header = (suffix: string): string =>
-    record.headers.findLast(({ name }) => name === `${prefix}${suffix}`)?.value?.text ?? '';
-  const topic = header('topic');
-  if (!/^[\w.-]{1,249}$/.test(topic)) return undefined;
-  const headers = record.headers.filter(({ name }) => !name.startsWith(prefix));
-  return { topic, partition: header('partition'), offset: header('offset'), record: { ...record, headers } };
 }

@@ -1,22 +1,28 @@
 import type { FoundRecord } from '@streambus/console/schemas';
+import { useAction } from '../../api/action.ts';
 import { useResource } from '../../api/resource.ts';
+import { Badge } from '../../parts/badge.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
 import { formatBytes, formatCount } from '../../parts/format.ts';
+import { notify } from '../../parts/notices.tsx';
 import { Text } from '../../parts/text.tsx';
 import { Time, timeZone } from '../../parts/time.tsx';
 import { linkTo } from '../../shell/router.ts';
-import { previewOf } from './content.ts';
+import { hasCut, previewOf } from './content.ts';
 import { ContentView } from './content-view.tsx';
+import { type LetterState, readDeadLetter, resolveLetter } from './dead-letters.ts';
 
 /** Shows all details of a record. */
 export function RecordDetails({
   topic,
   record,
+  letterState,
   onRepeat,
 }: {
   readonly topic: string;
   /** Its contents may be cut. */
   readonly record: FoundRecord;
+  readonly letterState: LetterState | undefined;
   /** Opens the form with the contents of the record. */
   readonly onRepeat: (record: FoundRecord) => void;
 }) {
@@ -25,6 +31,11 @@ export function RecordDetails({
   const { value, error } = useResource<FoundRecord>(isCut ? path : undefined);
   const whole = isCut ? value.value : record;
   const link = linkTo(['topics', topic, 'records', `${record.partition}`, `${record.offset}`]);
+  const letter = whole && readDeadLetter(whole);
+  const dismiss = useAction(async () => {
+    await resolveLetter('dismiss', topic, record);
+    notify('Dismissed. Replays skip this dead letter.');
+  });
   return (
     <div class="record-details">
       <Facts record={record} />
@@ -32,6 +43,7 @@ export function RecordDetails({
       {whole === undefined && error.value === undefined && <p class="faint">Loading …</p>}
       {whole !== undefined && (
         <>
+          {letter !== undefined && <Failure cause={letter.cause} state={letterState} />}
           <Headers headers={whole.headers} />
           <ContentView topic={topic} title="Key" content={whole.key} />
           <ContentView topic={topic} title="Value" content={whole.value} />
@@ -39,17 +51,35 @@ export function RecordDetails({
             <button type="button" disabled={hasCut(whole)} onClick={() => onRepeat(whole)}>
               Produce again …
             </button>
+            {letterState === 'pending' && (
+              <button type="button" disabled={dismiss.isBusy.value} onClick={() => dismiss.run()}>
+                Dismiss
+              </button>
+            )}
             {link !== window.location.hash && <a href={link}>Link to this record</a>}
           </div>
+          <ErrorText error={dismiss.error.value} />
         </>
       )}
     </div>
   );
 }
 
-/** Whether only the beginning of some content is here. */
-function hasCut({ key, value, headers }: FoundRecord): boolean {
-  return [key, value, ...headers.map((header) => header.value)].some((content) => content?.isCut === true);
+function Failure({ cause, state }: { readonly cause: string; readonly state: LetterState | undefined }) {
+  return (
+    <section class="content">
+      <h2>Dead letter {state !== undefined && <LetterBadge state={state} />}</h2>
+      <p class="letter-cause">
+        <Text value={cause} length={10_000} hasLines />
+      </p>
+    </section>
+  );
+}
+
+const tones = { pending: 'warn', replayed: 'good', dismissed: '' } as const;
+
+export function LetterBadge({ state }: { readonly state: LetterState }) {
+  return <Badge tone={tones[state]}>{state}</Badge>;
 }
 
 function Facts({ record }: { readonly record: FoundRecord }) {

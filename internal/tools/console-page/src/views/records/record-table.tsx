@@ -4,18 +4,21 @@ import { formatTime } from '../../parts/format.ts';
 import { Text } from '../../parts/text.tsx';
 import { timeZone } from '../../parts/time.tsx';
 import { previewOf } from './content.ts';
-import { RecordDetails } from './record-details.tsx';
+import type { LetterState } from './dead-letters.ts';
+import { LetterBadge, RecordDetails } from './record-details.tsx';
 import { keyOf } from './record-feed.ts';
 
 /** Records, one in a line. A line opens to show the whole record. */
 export function RecordTable({
   topic,
   records,
+  stateOf,
   onOpen,
   onRepeat,
 }: {
   readonly topic: string;
   readonly records: readonly FoundRecord[];
+  readonly stateOf: (record: FoundRecord) => LetterState | undefined;
   /** Called when a record is opened, and when none is open any more. */
   readonly onOpen: (isOpen: boolean) => void;
   readonly onRepeat: (record: FoundRecord) => void;
@@ -55,9 +58,11 @@ export function RecordTable({
                   {record.offset}
                 </span>
                 <Preview content={record.key} />
-                <Preview content={record.value} isValue />
+                <Preview content={record.value} state={stateOf(record)} isValue />
               </button>
-              {isOpen && <RecordDetails topic={topic} record={record} onRepeat={onRepeat} />}
+              {isOpen && (
+                <RecordDetails topic={topic} record={record} letterState={stateOf(record)} onRepeat={onRepeat} />
+              )}
             </li>
           );
         })}
@@ -66,11 +71,27 @@ export function RecordTable({
   );
 }
 
-function Preview({ content, isValue = false }: { readonly content: RecordBytes; readonly isValue?: boolean }) {
+function Preview({
+  content,
+  state,
+  isValue = false,
+}: {
+  readonly content: RecordBytes;
+  readonly state?: LetterState | undefined;
+  readonly isValue?: boolean;
+}) {
   const style = isValue ? 'preview value' : 'preview';
-  if (content === null) return <span class={`${style} faint`}>{isValue ? 'tombstone' : ''}</span>;
+  const badge = state !== undefined && state !== 'pending' && <LetterBadge state={state} />;
+  if (content === null)
+    return (
+      <span class={`${style} faint`}>
+        {badge}
+        {isValue ? 'tombstone' : ''}
+      </span>
+    );
   return (
     <span class={(content.decoded ?? content.text) === undefined ? `${style} binary` : style}>
+      {badge}
       <Text value={previewOf(content)} length={400} />
     </span>
   );

@@ -4,6 +4,7 @@ import { useResource } from '../../api/resource.ts';
 import { ErrorText } from '../../parts/error-text.tsx';
 import { TopicHeader } from '../../parts/topic-header.tsx';
 import { linkTo, type ViewProperties } from '../../shell/router.ts';
+import { useLetterStates } from './dead-letters.ts';
 import { ProduceDialog } from './produce-dialog.tsx';
 import { RecordDetails } from './record-details.tsx';
 
@@ -13,16 +14,18 @@ export function RecordView({ names: { topic = '', partition = '', offset = '' } 
   const place = `${encodeURIComponent(partition)}/records/${encodeURIComponent(offset)}`;
   const { value, error } = useResource<FoundRecord>(`${path}/partitions/${place}`);
   const described = useResource<Topic>(path);
+  const letters = useLetterStates(topic, value.value === undefined ? [] : [value.value]);
   const repeated = useSignal<FoundRecord | undefined>(undefined);
   return (
     <>
       <TopicHeader topic={topic} current="Records" />
-      <ErrorText error={error.value} />
+      <ErrorText error={error.value ?? letters.error} />
       {value.value !== undefined && (
         <div class="panel">
           <RecordDetails
             topic={topic}
             record={value.value}
+            letterState={letters.stateOf(value.value)}
             onRepeat={(record) => {
               repeated.value = record;
             }}

@@ -8,6 +8,7 @@ import { ErrorText } from '../../parts/error-text.tsx';
 import { countOf, formatCount, nameAll } from '../../parts/format.ts';
 import { TopicHeader } from '../../parts/topic-header.tsx';
 import type { ViewProperties } from '../../shell/router.ts';
+import { useLetterStates } from './dead-letters.ts';
 import { ProduceDialog } from './produce-dialog.tsx';
 import { RecordFeed } from './record-feed.ts';
 import { fileOf, queryOf, type RecordQuery, startOf } from './record-query.ts';
@@ -80,6 +81,7 @@ function Records({
   const feed = useMemo(() => new RecordFeed(query), []);
   useEffect(() => feed.open(), [feed]);
   const records = feed.records.value;
+  const letters = useLetterStates(query.topic, records);
   const offline = feed.partitions.value.filter(({ endOffset }) => endOffset === null);
   const { value: error } = feed.error;
   const isFilterRefused = error instanceof ApiError && error.code === 'INVALID_FILTER';
@@ -110,13 +112,19 @@ function Records({
           , which {offline.length === 1 ? 'has' : 'have'} no leader.
         </p>
       )}
-      <ErrorText error={error} />
+      <ErrorText error={error ?? letters.error} />
       {query.filter !== '' && !isFilterRefused && <Progress feed={feed} />}
       {feed.filterAdvice.value !== undefined && <p class="faint">{feed.filterAdvice.value}</p>}
       {feed.isSkipping.value && <p class="faint">Records arrive faster than they can be shown. Some are left out.</p>}
       <NewRecords feed={feed} />
       {records.length > 0 && (
-        <RecordTable topic={query.topic} records={records} onOpen={(isOpen) => feed.hold(isOpen)} onRepeat={onRepeat} />
+        <RecordTable
+          topic={query.topic}
+          records={records}
+          stateOf={letters.stateOf}
+          onOpen={(isOpen) => feed.hold(isOpen)}
+          onRepeat={onRepeat}
+        />
       )}
       {records.length === 0 && feed.state.value === 'done' && <Nothing query={query} isWhole={offline.length === 0} />}
       {records.length > 0 && feed.state.value === 'stopped' && (

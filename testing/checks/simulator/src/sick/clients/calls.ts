@@ -1,6 +1,7 @@
 import {
   ClientError,
   type Cluster,
+  dismissDeadLetters,
   type LiveTable,
   listDeadLetters,
   type QueueWithResults,
@@ -89,6 +90,7 @@ const ofClient = {
   reads: {
     'cluster.read, to the end': (c) => drain(c.cluster.read(prices, { until: 'end' })),
     listDeadLetters: (c) => drain(listDeadLetters(c.cluster, empty)),
+    dismissDeadLetters: (c) => dismissDeadLetters(c.cluster, empty, { source: notes }),
     replayDeadLetters: (c) => replayDeadLetters(c.cluster, empty, { source: notes }),
   },
   tables: {
