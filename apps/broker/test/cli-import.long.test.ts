@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { useBroker } from '@streambus-testing/broker';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { makeDirectory } from './cli-process.ts';
 
 const test = useBroker();
@@ -137,4 +137,79 @@ it('sends nothing of a file that names a partition which the topic lacks', async
   const ended = await run(['produce', 'narrow', file, '--from-json']);
   expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining('partition 2 does not exist') });
   expect(await read('narrow')).toBe('');
+});
+
+describe('schema ids of another cluster', () => {
+  const target = useBroker();
+  const schemas = {
+    'payments-value': 'message Payment { string payer = 1; int32 cents = 3; }',
+    'users-value': 'message User { string name = 1; }',
+  };
+  const payment = '{"payer":"a","cents":5}\n';
+  const source = useBroker();
+  const save = async (from: typeof source, topic: string, flags: string): Promise<string> =>
+    (await from.run(`consume ${topic} --from-beginning --exit-on-end ${flags}`)).stdout;
+
+  beforeAll(async () => {
+    const files = Object.entries(schemas).map(([name, text]) => [
+      name,
+      fileWith(`${name}.proto`, `syntax = "proto3"; ${text}`),
+    ]);
+    for (const file of files) await source.run(['schemas', 'register', ...file]);
+    for (const file of files.toReversed()) await target.run(['schemas', 'register', ...file]);
+    await source.run('produce payments --schema payments-value', payment);
+  });
+
+  it('are refused if they mean another schema, and --decode with --schema copies the records', async () => {
+    const lines = await save(source, 'payments', '--json');
+    const refused = saying(1, 'belongs to users-value, and not to payments-value');
+    expect(await target.run('produce copy --from-json', lines)).toMatchObject(refused);
+    expect((await target.run('topics list')).stdout).not.toContain('payments');
+    expect(await target.run(['produce', 'payments', fileWith('pay.jsonl', lines), '--from-json'])).toMatchObject(
+      refused,
+    );
+    expect(await target.run('produce copy --from-json --as-is', lines)).toEqual(silent);
+    const decoded = await save(source, 'payments', '--json --decode');
+    expect(await target.run('produce payments --from-json --strict --schema payments-value', decoded)).toEqual(silent);
+    expect(await save(target, 'payments', '--decode')).toBe(payment);
+  });
+
+  it('cause a warning without a subject, unlike those of the same cluster', async () => {
+    await source.run('produce archive --schema payments-value', payment);
+    const lines = await save(source, 'archive', '--json');
+    expect(await source.run('produce second --from-json --strict', lines)).toEqual(silent);
+    expect(await target.run('produce archive --from-json', lines)).toMatchObject(saying(0, '[SB_IMPORT_SCHEMA_ID]'));
+    expect(await target.run('produce archive --from-json --strict', lines)).toMatchObject(saying(1, 'users-value'));
+  });
+
+  it('are looked up in the context of the topic', async () => {
+    await target.run('topics create staged --config confluent.schema.validation.context.name=.staging');
+    await target.run(['schemas', 'register', ':.staging:staged-value', join(directory.path, 'payments-value.proto')]);
+    await target.run('produce staged --schema :.staging:staged-value', payment);
+    const lines = await save(target, 'staged', '--json');
+    expect(lines).toContain('"staged"');
+    expect(await target.run('produce staged --from-json --strict', lines)).toEqual(silent);
+  });
+
+  describe('without a registry', () => {
+    const bare = useBroker({ config: { schemaRegistry: false } });
+
+    it('are reported as unchecked', async () => {
+      const ended = await bare.run('produce payments --from-json', await save(source, 'payments', '--json'));
+      expect(ended).toMatchObject(saying(0, '[SB_IMPORT_SCHEMA_UNCHECKED]'));
+    });
+  });
+});
+
+it('warns if keys keep the partitions of a smaller topic', async () => {
+  for (const count of [3, 6]) await run(`topics create of-${count} --partitions ${count}`);
+  await run('produce of-3 --key-separator :', Array.from({ length: 30 }, (_, key) => `${key}:v\n`).join(''));
+  const lines = await read('of-3', '--json');
+  const args = ['produce', 'of-6', fileWith('three.jsonl', lines), '--from-json', '--strict'];
+  expect(await run(args)).toMatchObject(saying(1, 'the first 3 of the 6'));
+  expect(await read('of-6')).toBe('');
+  expect(await run('produce of-6 --from-json', lines)).toMatchObject(saying(0, '[SB_IMPORT_PARTITIONS]'));
+  expect(await run([...args, '--partition', '0'])).toEqual(silent);
+  expect(await run('produce of-3 --from-json --strict', lines)).toEqual(silent);
+  expect(await run('produce of-6 --from-json --strict', lines.replaceAll(/"partition":\d,/g, ''))).toEqual(silent);
 });

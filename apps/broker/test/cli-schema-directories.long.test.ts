@@ -1,5 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { fromSubject } from '@streambus/schemas/registry';
 import { fresh, useBroker } from '@streambus-testing/broker';
 import { expect, it, onTestFinished } from 'vitest';
 import { makeDirectory } from './cli-process.ts';
@@ -191,4 +193,51 @@ it('checks know the size that the registry accepts', async () => {
   expect((await run('register', 'large', file)).stderr).toContain('the maximum is 1048576');
   expect(await run('check', file, file)).toMatchObject({ code: 0, stderr: expect.stringContaining('at most 1048576') });
   expect(await run('check-dir', directory)).toMatchObject({ code: 2 });
+});
+
+it.each(Object.entries(formats))('rolls a program back with its generated schema: %s', async (_, create) => {
+  const topic = freshSpace();
+  const place = { topic, part: 'value' } as const;
+  const release = async (change: Change) => {
+    await run('register-dir', save(create(topic, change)));
+    const { stdout } = await run('types', `${topic}-value`, '--with-schema');
+    const { schema } = await import(pathToFileURL(join(save({ 'order.mts': stdout }), 'order.mts')).href);
+    return fromSubject({ registry: test.broker.registryUrl, schema });
+  };
+  const [old, next] = [await release('none'), await release('compatible')];
+  const [plain, withUnit] = [{ cents: 5 }, { cents: 5, unit: 'EUR' }].map((price) => ({ line: { price } }));
+  expect(await old.decode(await next.encode(withUnit, place), place)).toEqual(plain);
+  expect(await old.decode(await old.encode(plain, place), place)).toEqual(plain);
+  await expect(old.encode(withUnit, place)).rejects.toMatchObject({ code: 'INVALID_DATA' });
+
+  const again = (...args: string[]) => run('register-dir', save(create(topic, 'none')), ...args);
+  expect(await again()).toMatchObject({ code: 0, stderr: expect.stringMatching(/^.*SB_SCHEMA_NOT_LATEST\]\n$/) });
+  const refused = await again('--strict', '--json');
+  expect([refused.code, JSON.parse(refused.stdout).passed]).toEqual([1, false]);
+  expect(await again('--strict', '--allow-older')).toMatchObject({ code: 0, stderr: '' });
+  expect(await run('delete', `${topic}-value`, '--schema-version', '2')).toMatchObject({ code: 0 });
+  expect(await again('--strict')).toMatchObject({ code: 0, stderr: '' });
+});
+
+it('schemas register says that an older version does not become the latest', async () => {
+  const [subject, directory] = [fresh('older'), save({ '1.avsc': '"int"', '2.avsc': '"long"' })];
+  const register = (version: number, ...args: string[]) =>
+    run('register', subject, join(directory, `${version}.avsc`), ...args);
+  for (const version of [1, 2, 2]) expect(await register(version, '--strict')).toMatchObject({ code: 0, stderr: '' });
+  expect(await register(1)).toMatchObject({ code: 0, stderr: expect.stringContaining('[SB_SCHEMA_NOT_LATEST]') });
+  expect(await register(1, '--strict')).toMatchObject({ code: 1 });
+  expect(await register(1, '--strict', '--allow-older')).toMatchObject({ code: 0, stderr: '' });
+});
+
+it('gives TOPIC-value.schema.json the subject of its topic, unless it has another or that is ambiguous', async () => {
+  const subjectsOf = async (names: readonly string[], ...args: string[]) => {
+    const files = Object.fromEntries(names.map((name) => [name, closed({})]));
+    return (await report('register-dir', files, '--strict', ...args)).all.map(({ subject }) => subject);
+  };
+  expect(await subjectsOf(['a/pay-value.schema.json', 'b.schema.json'])).toEqual(['pay-value', 'b.schema.json']);
+  const old = 'old-value.schema.json';
+  expect(await subjectsOf([old], '--subject', `${old}=${old}`)).toEqual([old]);
+  expect(await subjectsOf([old])).toEqual([old]);
+  const twins = ['a/twin-key.schema.json', 'b/twin-key.schema.json'];
+  expect(await subjectsOf(twins)).toEqual(twins);
 });

@@ -1,5 +1,5 @@
-import { isObject, type Json, show } from '../base/json.ts';
-import type { Compile, Compiled } from './container-keywords.ts';
+import { isObject, type Json, type JsonObject, show } from '../base/json.ts';
+import { type Compile, type Compiled, withoutTolerance } from './container-keywords.ts';
 import { explainChoice } from './explain-choice.ts';
 import type { JsonNode } from './model.ts';
 import {
@@ -8,6 +8,7 @@ import {
   invalid,
   type Problem,
   type Seen,
+  type Surplus,
   undecided,
   type Validation,
   type Verdict,
@@ -28,9 +29,11 @@ export function combinationChecks(schema: JsonNode, compile: Compile): Check[] {
   });
   if (schema.anyOf !== undefined) checks.push(withConstants(schema.anyOf, choiceCheck(schema.anyOf, compile, false)));
   if (schema.oneOf !== undefined) checks.push(withConstants(schema.oneOf, choiceCheck(schema.oneOf, compile, true)));
-  if (schema.not !== undefined) checks.push(notCheck(compile(schema.not)));
+  if (schema.not !== undefined) checks.push(notCheck(withoutTolerance(compile(schema.not))));
   if (schema.if !== undefined)
-    checks.push(conditionCheck(compile(schema.if), compile(schema.then ?? {}), compile(schema.else ?? {})));
+    checks.push(
+      conditionCheck(withoutTolerance(compile(schema.if)), compile(schema.then ?? {}), compile(schema.else ?? {})),
+    );
   return checks;
 }
 
@@ -58,6 +61,7 @@ function withConstants(options: readonly JsonNode[], choice: Check): Check {
 function choiceCheck(schemas: readonly JsonNode[], compile: Compile, isExclusive: boolean): Check {
   const options = schemas.map(compile);
   return (value, run, seen) => {
+    if (run.tolerated !== undefined) return checkClosest(options, value, run, run.tolerated, seen);
     let certain = 0;
     let possible = 0;
     const problems: (Problem | undefined)[] | undefined = run.explains ? [] : undefined;
@@ -73,6 +77,31 @@ function choiceCheck(schemas: readonly JsonNode[], compile: Compile, isExclusive
     return invalid;
   };
 }
+
+/** With tolerance, a value may fit several options. It belongs to the one that keeps most of its properties. */
+function checkClosest(
+  options: readonly Compiled[],
+  value: Json,
+  run: Validation,
+  tolerated: Surplus[],
+  seen: Seen | undefined,
+): Verdict {
+  const start = tolerated.length;
+  const fitting = options.flatMap((option) => {
+    const keys: Seen | undefined = seen && new Set();
+    const verdict = option.check(value, run, keys);
+    const surplus = tolerated.splice(start);
+    return verdict === invalid ? [] : [{ surplus, keys }];
+  });
+  const [closest] = fitting.sort((one, other) => one.surplus.length - other.surplus.length);
+  if (closest === undefined) return run.reject(fitsNone, value);
+  for (const surplus of closest.surplus) tolerated.push(surplus);
+  for (const { surplus, keys = [] } of fitting)
+    if (surplus.length === closest.surplus.length) for (const key of keys) seen?.add(key);
+  return valid;
+}
+
+const fitsNone = (value: Json): string => `${show(value)} fits no option`;
 
 /** @returns undefined if too many options match */
 function verdictOf(certain: number, possible: number, isExclusive: boolean): Verdict | undefined {
@@ -101,6 +130,19 @@ function conditionCheck(condition: Compiled, ifTrue: Compiled, ifFalse: Compiled
   };
 }
 
+/** @param closed - the object or array with the item, if it allows nothing unevaluated */
+function checkUnevaluated(
+  closed: Json | undefined,
+  key: string | number,
+  item: Json,
+  rest: Compiled,
+  run: Validation,
+): Verdict {
+  if (closed !== undefined && typeof key === 'string') return run.handleSurplus(closed as JsonObject, key);
+  const verdict = rest.check(item, run, undefined);
+  return verdict === invalid ? run.rejectAt(key) : verdict;
+}
+
 /** Adds `unevaluatedProperties` and `unevaluatedItems` to the check of all other keywords. */
 export function withUnevaluated(schema: JsonNode, others: Check, compile: Compile): Check {
   return (value, run, seen) => {
@@ -113,9 +155,8 @@ export function withUnevaluated(schema: JsonNode, others: Check, compile: Compil
     for (const [key, item] of isObject(value) ? Object.entries(value) : (value as Json[]).entries()) {
       seen?.add(key);
       if (own.has(key)) continue;
-      if (rest.never && typeof key === 'string') return run.rejectSurplus(key);
-      verdict = and(verdict, compiled.check(item, run, undefined));
-      if (verdict === invalid) return run.rejectAt(key);
+      verdict = and(verdict, checkUnevaluated(rest.never ? value : undefined, key, item, compiled, run));
+      if (verdict === invalid) return invalid;
     }
     return verdict;
   };

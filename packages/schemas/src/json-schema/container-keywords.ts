@@ -10,6 +10,19 @@ export interface Compiled {
 }
 export type Compile = (schema: JsonNode) => Compiled;
 
+/** For a schema that only tests a value, as that of `if` does: tolerance would change the outcome. */
+export function withoutTolerance(schema: Compiled): Compiled {
+  return {
+    check(value, run, seen) {
+      const { tolerated } = run;
+      run.tolerated = undefined;
+      const verdict = schema.check(value, run, seen);
+      run.tolerated = tolerated;
+      return verdict;
+    },
+  };
+}
+
 const isMissing = (name: string): string => `the property ${show(name)} is missing`;
 
 export function objectChecks(schema: JsonNode, compile: Compile): Check<JsonObject>[] {
@@ -68,9 +81,12 @@ function propertiesCheck(schema: JsonNode, compile: Compile): Check<JsonObject> 
     }),
   );
   const findMissing = requiredCheck([...required], isMissing);
+  const withoutDefault = [...required].filter((name) => properties.get(name)?.hasDefault !== true);
+  const findMissingWithoutDefault = requiredCheck(withoutDefault, isMissing);
   const checkRest = restCheck(schema, compile);
   return (value, run, seen) => {
-    if (run.explains && findMissing(value, run, seen) === invalid) return invalid;
+    const checkRequired = run.tolerated === undefined ? findMissing : findMissingWithoutDefault;
+    if (run.explains && checkRequired(value, run, seen) === invalid) return invalid;
     let verdict: Verdict = valid;
     let missing = required.size;
     // The fastest loop over a parsed object, which inherits no enumerable property.
@@ -80,13 +96,13 @@ function propertiesCheck(schema: JsonNode, compile: Compile): Check<JsonObject> 
       missing -= property?.required ?? 0;
       let own = property?.compiled?.check(item, run, undefined);
       if (own === invalid) return run.rejectAt(name);
-      if (own === undefined || schema.patternProperties !== undefined) own = checkRest(name, item, run, own);
+      if (own === undefined || schema.patternProperties !== undefined) own = checkRest(value, name, item, run, own);
       if (own === undefined) continue;
       if (own === invalid) return invalid;
       verdict = and(verdict, own);
       seen?.add(name);
     }
-    return missing === 0 ? verdict : invalid;
+    return missing === 0 ? verdict : and(verdict, checkRequired(value, run, seen));
   };
 }
 
@@ -94,7 +110,13 @@ function propertiesCheck(schema: JsonNode, compile: Compile): Check<JsonObject> 
 function restCheck({ patternProperties = [], additionalProperties }: JsonNode, compile: Compile) {
   const patterns = patternProperties.map(({ pattern, node }) => ({ pattern, compiled: compile(node) }));
   const others = additionalProperties && compile(additionalProperties);
-  return (name: string, item: Json, run: Validation, named: Verdict | undefined): Verdict | undefined => {
+  return (
+    holder: JsonObject,
+    name: string,
+    item: Json,
+    run: Validation,
+    named: Verdict | undefined,
+  ): Verdict | undefined => {
     let verdict = named;
     run.spend(1 + patterns.length);
     for (const { pattern, compiled } of patterns) {
@@ -103,7 +125,7 @@ function restCheck({ patternProperties = [], additionalProperties }: JsonNode, c
         verdict = and(verdict ?? valid, matches ? compiled.check(item, run, undefined) : undecided);
       if (verdict === invalid) break;
     }
-    if (verdict === undefined && additionalProperties?.never) return run.rejectSurplus(name);
+    if (verdict === undefined && additionalProperties?.never) return run.handleSurplus(holder, name);
     verdict ??= others?.check(item, run, undefined);
     return verdict === invalid ? run.rejectAt(name) : verdict;
   };
@@ -120,7 +142,7 @@ export function arrayChecks(schema: JsonNode, compile: Compile): Check<readonly 
   }
   checks.push(...countChecks<readonly Json[]>('items', ({ length }) => length, schema.minItems, schema.maxItems));
   if (schema.prefixItems ?? schema.items) checks.push(itemsCheck(schema, compile));
-  if (schema.contains !== undefined) checks.push(containsCheck(schema, compile(schema.contains)));
+  if (schema.contains !== undefined) checks.push(containsCheck(schema, withoutTolerance(compile(schema.contains))));
   return checks;
 }
 

@@ -17,7 +17,10 @@ import { parseJsonSchema } from './parse.ts';
 import { passesScan } from './scan.ts';
 import { planOf, type ScanPlan } from './scan-plan.ts';
 import { formatJsonTypes } from './types.ts';
-import { validate, validateOmittingAdded } from './validate.ts';
+import { adapt, validate, validateOmittingAdded } from './validate.ts';
+
+/** Converts a value that another version has decoded, in place. It is not a method, because the class is public. */
+export let adaptToSchema: (schema: JsonSchema, value: unknown, bytes: number) => unknown;
 
 /**
  * A JSON Schema. Records are JSON documents.
@@ -38,6 +41,13 @@ export class JsonSchema implements Schema {
   private readonly root: JsonNode;
   readonly #findWarnings: () => string[];
   #plan: ScanPlan | undefined;
+
+  static {
+    adaptToSchema = (schema, value, bytes) => {
+      adapt(schema.root, value as Json, bytes);
+      return value;
+    };
+  }
 
   /** @throws SchemaError */
   constructor(text: string, references: readonly SchemaReference[] = [], options: ParseOptions = {}) {

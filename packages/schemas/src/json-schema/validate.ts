@@ -13,6 +13,7 @@ import {
   holderOf,
   invalid,
   type Problem,
+  type Surplus,
   undecided,
   Validation,
   type Verdict,
@@ -62,11 +63,20 @@ export function validateOmittingAdded(schema: JsonNode, value: Json, bytes: numb
   }
 }
 
-function findProblem(schema: JsonNode, value: Json, bytes: number): Problem | undefined {
+/** Like {@link validate} for a value of another version: it deletes the properties that the schema does not allow. */
+export function adapt(schema: JsonNode, value: Json, bytes: number): void {
+  if (compile(schema).check(value, new Validation(maxStepsFor(bytes)), undefined) !== invalid) return;
+  const tolerated: Surplus[] = [];
+  const problem = findProblem(schema, value, bytes, tolerated);
+  if (problem !== undefined) refuse(problem);
+  for (const [holder, name] of tolerated) Reflect.deleteProperty(holder, name);
+}
+
+function findProblem(schema: JsonNode, value: Json, bytes: number, tolerated?: Surplus[]): Problem | undefined {
   const compiled = compile(schema);
   const maxSteps = maxStepsFor(bytes);
-  if (compiled.check(value, new Validation(maxSteps), undefined) !== invalid) return undefined;
-  const run = new Validation(maxSteps, true);
+  if (compiled.check(value, new Validation(maxSteps, false, tolerated), undefined) !== invalid) return undefined;
+  const run = new Validation(maxSteps, true, tolerated);
   compiled.check(value, run, undefined);
   return run.problem ?? { place: [], message: 'the value is not valid' };
 }

@@ -30,20 +30,29 @@ export function holderOf({ place }: Problem, value: Json): JsonObject {
   return place.reduceRight<unknown>((outer, key) => (outer as JsonObject)[key], value) as JsonObject;
 }
 
+/** A property that its object must not have. */
+export type Surplus = readonly [holder: JsonObject, name: string];
+
 /** The state of one validation. */
 export class Validation {
   /** Whether problems are described. That is slow, so it is done in a second run for invalid values. */
   readonly explains: boolean;
   problem: Problem | undefined;
+  /**
+   * Set for a value of another version of the schema. Properties that are not allowed are then collected here instead
+   * of being rejected, and a required property may be missing if it has a default.
+   */
+  tolerated: Surplus[] | undefined;
   steps = 0;
   depth = 0;
   /** The dynamic anchors of the schema resources that have been entered, outermost first. */
   readonly dynamicScope: ReadonlyMap<string, JsonNode>[] = [];
   readonly #maxSteps: number;
 
-  constructor(maxSteps: number, explains = false) {
+  constructor(maxSteps: number, explains = false, tolerated?: Surplus[]) {
     this.#maxSteps = maxSteps;
     this.explains = explains;
+    this.tolerated = tolerated;
   }
 
   /** @throws SchemaError SCHEMA_TOO_COMPLEX at the limit */
@@ -63,7 +72,11 @@ export class Validation {
     return invalid;
   }
 
-  rejectSurplus(name: string): typeof invalid {
+  handleSurplus(holder: JsonObject, name: string): Verdict {
+    if (this.tolerated !== undefined) {
+      this.tolerated.push([holder, name]);
+      return valid;
+    }
     if (this.explains)
       this.problem = { place: [], message: `the property ${show(name)} is not allowed`, surplus: name };
     return invalid;

@@ -18,6 +18,8 @@ interface DecoderOptions {
   /** The only message to accept. */
   readonly message?: string | undefined;
   readonly protobufFields?: ProtobufFields | undefined;
+  /** Refuses a record that the reader cannot read, instead of decoding it with its own schema. */
+  readonly requiresReader?: boolean;
 }
 
 /**
@@ -28,7 +30,7 @@ interface DecoderOptions {
 export function createProtobufDecoder(
   writer: ProtobufSchema,
   reader: Schema | undefined,
-  { message: expected, protobufFields }: DecoderOptions,
+  { message: expected, protobufFields, requiresReader }: DecoderOptions,
 ): FrameDecoder {
   const merger = new VersionMerger({
     addsFields: protobufFields !== 'fetched',
@@ -52,7 +54,10 @@ export function createProtobufDecoder(
     const record = openFrame(writer, frame);
     const { typeName: message } = record;
     if (message !== (expected ?? message)) refuseData(`the record has the message ${message}, not ${expected}`);
-    if (!(reader instanceof ProtobufSchema && canRead(message))) return record.decode();
+    if (!(reader instanceof ProtobufSchema && canRead(message)))
+      return requiresReader
+        ? refuseData(`its message ${message} is unknown, or a field has another type`)
+        : record.decode();
     const merged = merger.merge(modelOf(reader, message), modelOf(writer, message));
     const bytes = frame.content.subarray(readPlace(frame.content).end);
     try {

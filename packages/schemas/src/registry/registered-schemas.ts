@@ -1,6 +1,7 @@
 import type { Schema, SchemaReference, SchemaType } from '../base/schema.ts';
-import { parseSchema } from '../parse-schema.ts';
+import type { SchemaSource } from '../parsed-schemas.ts';
 import type { RuleSet } from '../records/write-rules.ts';
+import { parseSource } from './same-source.ts';
 
 /** Sends a GET request to a registry's HTTP API, and rejects if it fails. @param path - such as `/schemas/ids/7` */
 export type AskRegistry = (path: string) => Promise<unknown>;
@@ -60,6 +61,21 @@ export async function readRegistered(
   readonly schema: Schema;
   readonly ruleSet: RuleSet | undefined;
 }> {
+  const { id, subject, source, ruleSet } = await readRegisteredSource(ask, path, context);
+  return { id, subject, schema: parseSource(source), ruleSet };
+}
+
+/** Like {@link readRegistered}, but returns the texts, in the form of the option `schema` of `fromSubject`. */
+export async function readRegisteredSource(
+  ask: AskRegistry,
+  path: string,
+  context = '',
+): Promise<{
+  readonly id: number;
+  readonly subject: string | undefined;
+  readonly source: SchemaSource;
+  readonly ruleSet: RuleSet | undefined;
+}> {
   const response = toSchemaResponse(await ask(path), path);
   const { id = 0, schema, schemaType = 'AVRO', references, ruleSet } = response;
   const found = new Map<string, SchemaReference>();
@@ -84,7 +100,7 @@ export async function readRegistered(
   return {
     id,
     subject: response.subject,
-    schema: parseSchema(schemaType, schema, [...found.values()], { lenient: true }),
+    source: { type: schemaType, text: schema, references: [...found.values()] },
     ruleSet,
   };
 }

@@ -17,13 +17,15 @@ import { AvroSchema } from '../avro/avro-schema.ts';
 import { snapshot } from '../base/objects.ts';
 import type { Schema } from '../base/schema.ts';
 import { SchemaError } from '../base/schema-error.ts';
+import type { SchemaSource } from '../parsed-schemas.ts';
 import { ProtobufSchema } from '../protobuf/protobuf-schema.ts';
 import { readFrame, type SchemaFrame, type SchemaId } from '../records/frame.ts';
 import { openFrame, toDatum } from '../records/framed-record.ts';
+import { PinnedSchema } from './pinned-schema.ts';
 import { createProtobufDecoder, type FrameDecoder } from './protobuf-decoder.ts';
 import { contextPrefixOf, readRegistered } from './registered-schemas.ts';
 import { type Ask, createRegistryRequest, type Failure, type RegistryTlsOptions } from './registry-request.ts';
-import { type Registered, SubjectEncoder } from './subject-encoder.ts';
+import { type Encoder, type Registered, SubjectEncoder } from './subject-encoder.ts';
 
 export interface SubjectOptions {
   /**
@@ -33,6 +35,12 @@ export interface SubjectOptions {
   readonly registry: string | readonly string[];
   /** Default: `TOPIC-key` or `TOPIC-value`. */
   readonly subject?: string;
+  /**
+   * The schema that the program was built with, from `streambus schemas types --with-schema`. Values are written with
+   * the subject's version that has this content, and records of other versions are converted to it, or are invalid if
+   * that is impossible. The codec never registers it. Default: the subject's latest version at the first record.
+   */
+  readonly schema?: SchemaSource;
   /** The only Protobuf message to encode and decode. By default, the first message is encoded and any is decoded. */
   readonly message?: string;
   /**
@@ -44,6 +52,8 @@ export interface SubjectOptions {
    *   process has decoded that value for a field of that name, and refused if not.
    * - `fetched`: only those of the fetched version, as in generated classes.
    * - `written`: those of the record's version, with its names.
+   *
+   * With `schema`, the default is `fetched`, `written` is refused, and no other version is ever written.
    */
   readonly protobufFields?: 'all' | 'fetched' | 'written';
   /** HTTP headers to send with each request, such as `authorization`. */
@@ -66,7 +76,7 @@ export interface SubjectOptions {
   readonly strict?: boolean;
 }
 
-type SubjectSettings = WithDefaults<SubjectOptions, 'subject' | 'message' | 'protobufFields' | 'tls'>;
+type SubjectSettings = WithDefaults<SubjectOptions, 'subject' | 'schema' | 'message' | 'protobufFields' | 'tls'>;
 
 const isPem = (value: unknown): boolean => typeof value === 'string' || isUint8Array(value);
 
@@ -88,6 +98,13 @@ const readOptions: OptionsReader<SubjectOptions, SubjectSettings> = defineOption
   z.object({
     registry: z.union([z.string(), z.array(z.string())], 'a URL or an array of URLs'),
     subject: z.optional(z.string()),
+    schema: z.optional(
+      z.object({
+        type: z.enum(['AVRO', 'JSON', 'PROTOBUF']),
+        text: z.string(),
+        references: z.array(z.object({ name: z.string(), text: z.string() })),
+      }),
+    ),
     message: z.optional(z.string()),
     protobufFields: z.optional(z.enum(['all', 'fetched', 'written'])),
     headers: z._default(z.record(z.string(), z.string()), {}),
@@ -117,11 +134,15 @@ export interface RecordPlace {
 
 /** A codec for `topic()` of `@streambus/client`. It can also be used directly on bytes. */
 export interface SubjectCodec<Value> {
-  /** Encodes with the subject's latest schema. @throws SchemaError INVALID_DATA if the value does not match it */
+  /**
+   * Encodes with the option `schema`, or else with the subject's latest schema.
+   *
+   * @throws SchemaError INVALID_DATA if the value does not match it; INVALID_SCHEMA if the subject lacks `schema`
+   */
   encode(value: Value, place: RecordPlace): Promise<Uint8Array>;
   /**
-   * Decodes a record of any version. Avro values have the fields of the latest schema, if it can read the record. The
-   * fields of Protobuf values depend on `protobufFields`.
+   * Decodes a record of any version. Values have the fields of the option `schema`. Without it, Avro values have those
+   * of the latest schema, if it can read the record. The fields of Protobuf values depend on `protobufFields`.
    */
   decode(bytes: Uint8Array | null, place: RecordPlace): Promise<Value>;
 }
@@ -140,7 +161,10 @@ const isPlace: Rule = [
 const maxUnknownIds = 10_000;
 
 /**
- * Creates a codec for keys or values from a subject's schema, which is fetched once, for the first record. Create
+ * Creates a codec for keys or values from a subject's schema. Pass `schema`, so that the program keeps the version from
+ * which its types were generated.
+ *
+ * Without `schema`, the latest version is fetched once, for the first record. Create
  * a new codec to use a later version; only an unknown field from or for Protobuf makes `encode` look for one.
  * An Avro record of an earlier version that this one cannot read is invalid, and
  * one of a later version is decoded with its own schema. Protobuf records of the subject are read by field number (see
@@ -151,12 +175,15 @@ const maxUnknownIds = 10_000;
  * first `encode` before you change a value that has getters or `toJSON`.
  *
  * ```ts
- * const orders = topic('orders', { value: fromSubject<Order>({ registry: 'http://localhost:9092' }) });
+ * const orders = topic('orders', { value: fromSubject<Order>({ registry: 'http://localhost:9092', schema }) });
  * ```
  */
 export function fromSubject<Value = unknown>(given: SubjectOptions): SubjectCodec<Value> {
+  // Unlike other options, it must not count as absent: the program would silently follow the latest version.
+  checkArgument('schema of fromSubject', given?.schema, [(value) => value !== null, '{ type, text, references }']);
   const options = readOptions(allowMissingRegistry(omitNulls('fromSubject', given, given?.strict)));
   const ask = createRegistryRequest(options);
+  const pinned = options.schema && new PinnedSchema(options.schema, ask, options);
   const context = contextPrefixOf(options.subject ?? '');
   const known = new Map<string, Promise<unknown>>();
   const cached = <T>(key: string, load: () => Promise<T>): Promise<T> => {
@@ -203,7 +230,7 @@ export function fromSubject<Value = unknown>(given: SubjectOptions): SubjectCode
     try {
       const { id: latestId, subject: target = subject, schema } = await readReader(latestPathOf(subject));
       if (typeof id !== 'number' || id === latestId) return undefined;
-      return (await listSubjects(ask, target, id)).includes(target) ? schema : undefined;
+      return (await checkMembership(ask, subject, target, id)) ? schema : undefined;
     } catch (thrown) {
       // Protobuf records can be read without a subject.
       if (isRefusal(thrown as Failure)) return undefined;
@@ -218,12 +245,17 @@ export function fromSubject<Value = unknown>(given: SubjectOptions): SubjectCode
     return cached(key, async () => {
       try {
         const { schema: writer } = await readWriter(id, subject);
+        if (pinned !== undefined) {
+          // Avro's resolution compares the names of types and fields itself.
+          if (writer.type !== 'AVRO') await warnIfForeign(ask, subject, id);
+          return pinned.createDecoder(writer);
+        }
         if (writer instanceof ProtobufSchema) {
           const isAsWritten = subject === undefined || options.protobufFields === 'written';
           return createProtobufDecoder(writer, isAsWritten ? undefined : await findOtherVersion(id, subject), options);
         }
         if (!(writer instanceof AvroSchema)) return (frame) => openFrame(writer, frame).decode();
-        const { schema: latest } = await readReader(latestPath(place));
+        const { schema: latest } = await readReader(latestPath(place)).catch(explainMissingSubject);
         // The subject may have changed to another format, whose decoder would misread the record.
         return (frame) => decodeAvro(writer, latest instanceof AvroSchema ? latest : writer, frame, place);
       } catch (thrown) {
@@ -256,7 +288,12 @@ export function fromSubject<Value = unknown>(given: SubjectOptions): SubjectCode
       return isLaterVersion(id, place).then((isLater) => (isLater ? value : Promise.reject(thrown)));
     }
   };
-  const encoders = new Map<string, SubjectEncoder>();
+  const createEncoder = async (subject: string): Promise<Encoder> => {
+    if (pinned !== undefined) return pinned.createEncoder(subject);
+    const path = latestPathOf(subject);
+    return new SubjectEncoder(await read(path), () => readRegistered(ask, path, context), options);
+  };
+  const encoders = new Map<string, Encoder>();
   return {
     async encode(original, place) {
       // The caller may change the value once this call has returned, so it is encoded or copied before any `await`.
@@ -264,10 +301,7 @@ export function fromSubject<Value = unknown>(given: SubjectOptions): SubjectCode
       const ready = encoders.get(subject);
       if (ready !== undefined) return ready.encode(original);
       const value = snapshot(original);
-      const path = latestPathOf(subject);
-      const fetched = await read(path);
-      const encoder =
-        encoders.get(subject) ?? new SubjectEncoder(fetched, () => readRegistered(ask, path, context), options);
+      const encoder = await cached(`encoder ${subject}`, () => createEncoder(subject));
       encoders.set(subject, encoder);
       return encoder.encode(value);
     },
@@ -314,6 +348,36 @@ function rethrowReaderFailure(error: unknown): never {
   const code = error instanceof SchemaError ? error.code : 'SCHEMA_TOO_COMPLEX';
   const message = `the latest version of the subject cannot be used: ${error.message}`;
   throw Object.assign(new Error(message, { cause: error }), { code, retriable: true });
+}
+
+/** A topic for retries or copies has the records of another topic, and no subject of its own. */
+function explainMissingSubject(failure: Failure): never {
+  if (failure.errorCode !== subjectNotFound) throw failure;
+  const advice = 'if the records come from another topic, set the option subject or schema of fromSubject';
+  throw Object.assign(new Error(`${failure.message}; ${advice}`), failure);
+}
+
+/** Whether an id is a version of `target`, for which `subject` may be an alias. Warns if only others have it. */
+async function checkMembership(ask: Ask, subject: string, target: string, id: number): Promise<boolean> {
+  const owners = await listSubjects(ask, target, id);
+  if (owners.includes(target)) return true;
+  if (owners.length > 0 && !owners.includes(subject))
+    warnOnce(
+      `fromSubject reads a record of ${subject} whose schema id ${id} belongs to ${owners[0]}; if it was copied from a cluster with other ids, its value is wrong`,
+      'SB_SCHEMA_ID_FOREIGN',
+    );
+  return false;
+}
+
+async function warnIfForeign(ask: Ask, subject: string | undefined, id: SchemaId): Promise<void> {
+  if (subject === undefined || typeof id !== 'number') return;
+  try {
+    const latest = (await ask(latestPathOf(subject))) as { readonly id: number; readonly subject?: string };
+    if (id !== latest.id) await checkMembership(ask, subject, latest.subject ?? subject, id);
+  } catch (thrown) {
+    // A program with its own schema can read without a subject.
+    if (!isRefusal(thrown as Failure)) throw thrown;
+  }
 }
 
 function latestPathOf(subject: string): string {

@@ -12,6 +12,10 @@ import type { Failure } from './registry-request.ts';
 
 export type Registered = Awaited<ReturnType<typeof readRegistered>>;
 
+export interface Encoder {
+  encode(value: unknown): Uint8Array | Promise<Uint8Array>;
+}
+
 interface EncoderOptions {
   readonly message?: string | undefined;
   readonly ignoreRules: boolean;
@@ -26,7 +30,7 @@ const maxLookupsPerInterval = 16;
  * Encodes with the version of a subject that a codec has fetched. The subject's current version is used for a value with
  * a field that the fetched one would omit or, in Protobuf, refuse.
  */
-export class SubjectEncoder {
+export class SubjectEncoder implements Encoder {
   readonly #fetched: Registered;
   readonly #readCurrent: () => Promise<Registered>;
   readonly #options: EncoderOptions;

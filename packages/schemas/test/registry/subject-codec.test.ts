@@ -200,6 +200,8 @@ it.each([
   });
   const codec = fromSubject({ registry });
   expect(await codec.decode(counted, place)).toEqual(expected);
+  // An id of another subject causes a warning.
+  using _warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   expect(await codec.decode(counted.with(4, 3), place)).toEqual({ count: 5 });
 });
 

@@ -45,6 +45,6 @@ await misuse('@streambus/schemas', {
       AvroSchema().encoder AvroSchema().findReadProblems AvroSchema().decode AvroSchema().encode AvroSchema().formatTypes
       AvroSchema().fromStandardJson AvroSchema().findMisreads
       JsonSchema().findReadProblems JsonSchema().encode JsonSchema().formatTypes JsonSchema().root`,
-    [reasons.brokerPart]: 'ParsedSchemas registry:readRegistered',
+    [reasons.brokerPart]: 'ParsedSchemas registry:readRegistered registry:readRegisteredSource',
   },
 });

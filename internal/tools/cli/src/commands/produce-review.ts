@@ -1,34 +1,33 @@
 import { describeConfig } from '@streambus/client/admin';
 import { fallbackTo } from '@streambus/runtime';
 import { readFrame } from '@streambus/schemas';
-import type { ClientConnection } from '../client/client-connection.ts';
 import { openRegistry } from '../client/schemas/open-registry.ts';
 import { subjectPath } from '../client/schemas/registered-versions.ts';
-import { schemaPath } from '../client/schemas/registry-client.ts';
+import { type RegistryClient, schemaPath } from '../client/schemas/registry-client.ts';
+import { contextSetting, toContextPrefix } from '../client/schemas/topic-context.ts';
 import { createTransport } from '../client/transport.ts';
-import type { OnWarning } from '../output/warning.ts';
+import { KeyPlacement } from '../records/key-placement.ts';
 import type { RecordContent } from '../records/record.ts';
 import { schemaHeaderOf } from '../records/schema-header.ts';
+import { IdReview, type IdReviewOptions, schemaOptions } from './produce-schema-ids.ts';
 
 type Part = 'key' | 'value';
 
-export interface ImportReviewOptions {
-  readonly topic: string;
-  readonly connection: ClientConnection;
+export interface ImportReviewOptions extends IdReviewOptions {
   readonly registry: string | undefined;
-  /** The parts that are sent without being encoded with a schema. */
-  readonly plainParts: readonly Part[];
   readonly nowMs: number;
-  /** Warns, or throws. */
-  readonly onProblem: OnWarning;
+  /** Returns the number of the topic's partitions. Undefined if the user has chosen one. */
+  readonly countPartitions: (() => number) | undefined;
 }
 
-/** Finds out whether exported records would not arrive as they were: expired at once, or without their schema. */
+/** Finds out whether exported records would not arrive as they were: expired, with another schema or none, or misplaced. */
 export interface ImportReview {
   /** @returns whether {@link report} has anything new to look at */
   add(record: RecordContent): boolean;
   /** Reports each kind of problem once. The topic must exist. */
   report(): Promise<void>;
+  /** Reports what only the whole input shows. */
+  finish(): void;
 }
 
 const retentionKeys = ['retention.ms', 'cleanup.policy', 'message.timestamp.type'];
@@ -36,7 +35,6 @@ const validationKey = 'confluent.value.schema.validation';
 const defaultRetentionMs = 7 * 86_400_000;
 /** Limits the requests to the registry. Records of further topics are not compared with it. */
 const maxSamples = 20;
-const schemaOptions = { key: '--key-schema', value: '--schema' } as const;
 
 export function createImportReview(options: ImportReviewOptions): ImportReview {
   const { topic, plainParts, nowMs, onProblem } = options;
@@ -49,8 +47,12 @@ export function createImportReview(options: ImportReviewOptions): ImportReview {
   const samples: (readonly [Part, RecordContent])[] = [];
   const reported = new Set<Part>();
   const mayExpire = (): boolean => !isExpiryReported && nowMs - oldestMs > (retention?.ms ?? 0);
+  const ids = new IdReview(options);
+  const placement = new KeyPlacement();
   return {
     add(record) {
+      ids.add(record);
+      placement.add(record);
       const { timestamp = -1n, origin } = record;
       if (timestamp >= 0n) oldestMs = Math.min(oldestMs, Number(timestamp));
       for (const part of origin?.topic === undefined ? [] : plainParts) {
@@ -59,7 +61,7 @@ export function createImportReview(options: ImportReviewOptions): ImportReview {
         sampled.add(kind);
         samples.push([part, record]);
       }
-      return samples.length > 0 || mayExpire();
+      return samples.length > 0 || ids.hasSamples || mayExpire();
     },
     async report() {
       if (mayExpire()) retention ??= retentionOf(await readOnce());
@@ -81,8 +83,31 @@ export function createImportReview(options: ImportReviewOptions): ImportReview {
           'SB_IMPORT_DECODED',
         );
       }
+      if (ids.hasSamples) await reportIds(ids, options, await readOnce());
+    },
+    finish() {
+      ids.finish();
+      const count = options.countPartitions?.();
+      const used = count === undefined ? undefined : placement.findSmallerCount(count);
+      if (used === undefined) return;
+      onProblem(
+        `the records keep their partitions, the first ${used} of the ${count} of ${topic}, so later records of their keys will go to others; place them by key with jq -c 'del(.partition)', or add --as-is`,
+        'SB_IMPORT_PARTITIONS',
+      );
     },
   };
+}
+
+async function reportIds(ids: IdReview, options: ImportReviewOptions, settings: Settings): Promise<void> {
+  const registry = mayHaveRegistry(options, settings) ? openSafely(options) : undefined;
+  using _ = { [Symbol.dispose]: () => registry?.close() };
+  await ids.report(registry, toContextPrefix(settings?.get(contextSetting)));
+}
+
+function openSafely({ connection, registry: url }: ImportReviewOptions): RegistryClient {
+  // Unlike SCRAM, HTTP reveals the password, and the user has not asked for this request.
+  const isSafe = url !== undefined || connection.security?.tls !== undefined;
+  return openRegistry('--registry', url, isSafe ? connection : { ...connection, security: {} });
 }
 
 interface Retention {
@@ -95,7 +120,7 @@ interface Retention {
 type Settings = ReadonlyMap<string, string | null> | undefined;
 
 async function readSettings({ topic, connection }: ImportReviewOptions): Promise<Settings> {
-  const keys = [...retentionKeys, validationKey];
+  const keys = [...retentionKeys, validationKey, contextSetting];
   const transport = createTransport(connection, `cannot read the settings of ${topic}`);
   const entries = await describeConfig(transport, 'topic', topic, { keys }).catch(fallbackTo(undefined));
   return entries && new Map(entries.map(({ name, value }) => [name, value]));
@@ -115,13 +140,11 @@ function retentionOf(settings: Settings): Retention {
 
 /** The output of `--decode` has no mark of its own, so the registry is asked whether this JSON should have a schema. */
 async function findSchema(
-  { topic, connection, registry: url }: ImportReviewOptions,
+  options: ImportReviewOptions,
   part: Part,
   record: RecordContent,
 ): Promise<string | undefined> {
-  // Unlike SCRAM, HTTP reveals the password, and the user has not asked for this request.
-  const isSafe = url !== undefined || connection.security?.tls !== undefined;
-  const registry = openRegistry('--registry', url, isSafe ? connection : { ...connection, security: {} });
+  const registry = openSafely(options);
   using _ = { [Symbol.dispose]: () => registry.close() };
   // The records are sent even if the registry is turned off, or the user may not read it.
   const ask = (path: string) => registry.ask<{ schemaType?: string }>('GET', path).catch(fallbackTo(undefined));
@@ -132,7 +155,7 @@ async function findSchema(
     const found = await ask(schemaPath(id));
     return found === undefined || found.schemaType === 'JSON' ? undefined : `schema ${id}`;
   }
-  for (const subject of new Set([`${record.origin?.topic}-${part}`, `${topic}-${part}`]))
+  for (const subject of new Set([`${record.origin?.topic}-${part}`, `${options.topic}-${part}`]))
     if ((await ask(`${subjectPath(subject)}/versions/latest`)) !== undefined) return `the subject ${subject}`;
   return undefined;
 }

@@ -66,8 +66,10 @@ interface Unsent {
 /** @throws CliError if a signal has left input unsent */
 export async function sendAll(run: ProduceRun, orders: FileOrders, sender: RecordSender): Promise<void> {
   const { inputs, options, stop } = run;
+  const isAllChecked = inputs.every((input) => orders.has(input));
   try {
     await run.review?.report();
+    if (isAllChecked) run.review?.finish();
     for (const input of inputs) {
       const unsent = { records: 0, hasOpenRecord: false };
       await sendInput(input, orders.get(input), run, sender, unsent).catch((thrown) => {
@@ -80,6 +82,7 @@ export async function sendAll(run: ProduceRun, orders: FileOrders, sender: Recor
   } finally {
     await sender.finish();
   }
+  if (!isAllChecked) run.review?.finish();
 }
 
 export function isPipe({ name, isFile }: Input, context: CliContext): boolean {

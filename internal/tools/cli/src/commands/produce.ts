@@ -105,7 +105,10 @@ export function define(command: Command, context: CliContext): void {
     .option('--strict', 'fail instead of warning, such as for an empty file, short CSV rows, or expired records')
     .option('--from-json', 'each line is a record in the format of "consume --json" or "kcat -J"')
     .option('--new-timestamps', 'with --from-json: give the records the current time')
-    .option('--as-is', 'with --from-json: keep the order of the lines, and accept expired records and decoded values')
+    .option(
+      '--as-is',
+      'with --from-json: keep the order of the lines, and do not check timestamps, schemas or partitions',
+    )
     .option('--binary', 'produce the bytes of each line unchanged, up to the LF')
     .option('--whole', 'produce the bytes of each input unchanged, as one record')
     .addOption(
@@ -184,11 +187,11 @@ async function produce(
   const reading = { ...options, encode, mayBeEmpty: files.length === 0 };
   let progress = createProgress(context, 'sent', false);
   try {
-    const review = await openReview(topic, reading, connection, context);
+    const countPartitions = (): number => cluster.view.topic(topic)?.partitions.length ?? 0;
+    const review = await openReview(topic, countPartitions, reading, connection, context);
     const run = { inputs, options: reading, review, context, stop };
     const { orders, lastPartition } = await checkFiles(run);
     progress = createProgress(context, 'sent', !isTyped(files, context));
-    const countPartitions = (): number => cluster.view.topic(topic)?.partitions.length ?? 0;
     const sender = createRecordSender(producer, topic, countPartitions, progress.add);
     await findTopic(cluster, topic, { mayCreate: true, partition });
     if (lastPartition !== undefined && lastPartition >= countPartitions())
@@ -231,6 +234,7 @@ async function openInputs(files: readonly string[], context: CliContext): Promis
 
 async function openReview(
   topic: string,
+  countPartitions: () => number,
   options: ReadOptions & EncodingOptions,
   connection: ClientConnection,
   context: CliContext,
@@ -244,6 +248,8 @@ async function openReview(
     registry,
     plainParts: (['key', 'value'] as const).filter((part) => (part === 'key' ? keySchema : schema) === undefined),
     nowMs: context.clock.wallTimeMs(),
+    countPartitions: options.partition === undefined ? countPartitions : undefined,
+    onNotice: createWarner(context),
     onProblem: (problem, code) => reportProblem({ options, context }, problem, code),
   });
 }

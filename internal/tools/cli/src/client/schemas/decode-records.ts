@@ -11,6 +11,7 @@ import { createTransport } from '../transport.ts';
 import { openRegistry } from './open-registry.ts';
 import { RefusedRequest, type RegistryClient, schemaPath } from './registry-client.ts';
 import { withShortFloats } from './short-floats.ts';
+import { contextSetting, toContextPrefix } from './topic-context.ts';
 
 /** Shows records by their schemas. */
 export interface RecordDecoder {
@@ -22,7 +23,6 @@ export interface RecordDecoder {
 /** Arbitrary bytes can look like a schema id, so a topic without schemas may appear to have many. */
 const maxSchemas = 1000;
 const maxNotices = 10;
-const contextSetting = 'confluent.schema.validation.context.name';
 
 /** @param notice - says why a key or a value stays as it is */
 export function createRecordDecoder(
@@ -94,8 +94,7 @@ async function readContext(
       `the settings of ${topic} cannot be read, so schema ids are those of the default context`,
       'SB_DEFAULT_SCHEMA_CONTEXT',
     );
-  const name = entries?.find((entry) => entry.name === contextSetting)?.value?.trim();
-  return !name || name === 'default' ? undefined : `:.${name.replace(/^:?\.?|:$/g, '')}:`;
+  return toContextPrefix(entries?.find((entry) => entry.name === contextSetting)?.value);
 }
 
 async function findSchema(registry: RegistryClient, id: SchemaId, context?: string): Promise<Schema | SchemaProblem> {

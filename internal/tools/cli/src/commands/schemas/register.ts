@@ -9,6 +9,7 @@ import { pairsOption } from '../../options/options.ts';
 import { warnOrRefuse } from '../../options/strict.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { warn } from '../../output/warning.ts';
+import { allowOlderOption, type OlderOptions, reportOlder } from './older-version.ts';
 import {
   allowsEveryRecord,
   describeOtherJson,
@@ -27,7 +28,7 @@ Examples:
   streambus schemas register orders-value order.proto \\
     --reference acme/place.proto=places:1`;
 
-interface RegisterOptions extends RegistryOptions, ResultOptions, TypeOption {
+interface RegisterOptions extends RegistryOptions, ResultOptions, TypeOption, OlderOptions {
   readonly reference?: readonly (readonly [string, string])[];
 }
 
@@ -44,6 +45,7 @@ export function defineRegister(command: Command, context: CliContext): void {
     .argument('<FILE>', 'an Avro, JSON or Protobuf schema, or the output of "schemas show --json"')
     .addOption(typeOption())
     .option('--reference <NAME=SUBJECT:VERSION>', 'a registered schema that this one uses; repeatable', pairsOption)
+    .addOption(allowOlderOption())
     .option('--registry <URL>', 'the schema registry (default: that of the brokers)')
     .option('--json', 'print JSON');
   addConnectionOptions(command);
@@ -74,13 +76,21 @@ async function run(subject: string, file: string, options: RegisterOptions, cont
     if (
       isUnrestricted &&
       (await mayHaveRealSchema(registry, subject)) &&
-      !(await hasVersion(registry, subject, request))
+      (await lookUp(registry, subject, request)) === undefined
     )
       throw new CliError(
         'CLI_USAGE',
         `${file} allows every record, so it would end the validation of ${subject}; --type json confirms that`,
       );
-    return registry.ask<Registered>('POST', `${subjectPath(subject)}/versions`, request);
+    // The versions are listed first, so that a new one never counts as older than a concurrent one.
+    const latest = (await askIfAllowed<readonly number[]>(registry, 'GET', `${subjectPath(subject)}/versions`))?.at(-1);
+    const registered = await registry.ask<Registered>('POST', `${subjectPath(subject)}/versions`, request);
+    if (latest === undefined) return registered;
+    // Other registries respond with the id only.
+    const own = registered.version ?? (await lookUp(registry, subject, request))?.version ?? latest;
+    const failure = reportOlder(context, options, own < latest ? [{ file, subject, version: own, latest }] : []);
+    if (failure !== undefined) throw failure;
+    return registered;
   });
   for (const warning of warnings) warn(context, warning, 'SB_REGISTRY_WARNING');
   const shown = version === undefined ? subject : `version ${version} of ${subject}`;
@@ -102,14 +112,23 @@ async function mayHaveRealSchema(registry: RegistryClient, subject: string): Pro
   }
 }
 
-/** Registering an earlier version again changes nothing. */
-async function hasVersion(registry: RegistryClient, subject: string, request: object): Promise<boolean> {
+/** Finds the version that has a schema. Registering it again changes nothing. */
+function lookUp(registry: RegistryClient, subject: string, request: object): Promise<Registered | undefined> {
+  return askIfAllowed(registry, 'POST', subjectPath(subject), request);
+}
+
+/** @returns undefined if the registry refuses the request */
+async function askIfAllowed<T>(
+  registry: RegistryClient,
+  method: string,
+  path: string,
+  body?: object,
+): Promise<T | undefined> {
   try {
-    await registry.ask('POST', subjectPath(subject), request);
-    return true;
+    return await registry.ask<T>(method, path, body);
   } catch (thrown) {
     if (!(thrown instanceof RefusedRequest)) throw thrown;
-    return false;
+    return undefined;
   }
 }
 

@@ -1,5 +1,6 @@
 import { wantsUpgradeNotices } from '@streambus/runtime';
-import { readRegistered } from '@streambus/schemas/registry';
+import { parseSchema, type SchemaSource } from '@streambus/schemas';
+import { readRegisteredSource } from '@streambus/schemas/registry';
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { addConnectionOptions } from '../../client/connection.ts';
@@ -10,14 +11,17 @@ import { versionOption } from './version-option.ts';
 
 const help = `
 The types are those of decoded records. The first one is that of the record.
+--with-schema also exports the schema. Pass it to fromSubject, so that the
+program keeps this version when the subject gets another.
 
 Examples:
-  streambus schemas types orders-value > src/order.ts
+  streambus schemas types orders-value --with-schema > src/order.ts
   streambus schemas types orders-value --schema-version 3 --name Order`;
 
 interface TypesOptions extends RegistryOptions {
   readonly schemaVersion: string;
   readonly name?: string;
+  readonly withSchema?: true;
   readonly requireDefaults?: boolean;
   readonly plainNumbers?: true;
 }
@@ -27,6 +31,7 @@ export function defineTypes(command: Command, context: CliContext): void {
     .description('write TypeScript types for the records of a subject')
     .argument('<SUBJECT>', 'such as orders-value')
     .option('--schema-version <N>', 'a version of the subject', versionOption, 'latest')
+    .option('--with-schema', 'also export the schema and its references, as the constant "schema"')
     .option('--name <NAME>', 'name of the type, if the schema has none')
     .option('--require-defaults', 'JSON Schema: keep a required property required if it has a default')
     .option('--no-require-defaults', 'make such a property optional, as older records may lack it (default)')
@@ -41,8 +46,14 @@ export function defineTypes(command: Command, context: CliContext): void {
 
 async function run(subject: string, options: TypesOptions, context: CliContext): Promise<void> {
   const path = `${subjectPath(subject)}/versions/${options.schemaVersion}`;
-  const { schema } = await withRegistry(options, context, `cannot read the schema of ${subject}`, (registry) =>
-    readRegistered((place) => registry.ask('GET', place), path),
+  const { source, schema } = await withRegistry(
+    options,
+    context,
+    `cannot read the schema of ${subject}`,
+    async (registry) => {
+      const { source } = await readRegisteredSource((place) => registry.ask('GET', place), path);
+      return { source, schema: parseSchema(source.type, source.text, source.references, { lenient: true }) };
+    },
   );
   const { name, plainNumbers = false } = options;
   const format = (requireDefaults: boolean): string => schema.formatTypes(name, { requireDefaults, plainNumbers });
@@ -54,5 +65,10 @@ async function run(subject: string, options: TypesOptions, context: CliContext):
       'SB_REQUIRE_DEFAULTS',
     );
   }
-  context.stdout.write(types);
+  context.stdout.write(options.withSchema ? `${types}\n${formatConstant(source)}` : types);
+}
+
+/** It has no id or version, because those differ between registries. */
+function formatConstant(source: SchemaSource): string {
+  return `/** For the option \`schema\` of \`fromSubject\`. */\nexport const schema = ${JSON.stringify(source, undefined, 2)} as const;\n`;
 }

@@ -6,25 +6,28 @@ import { addConnectionOptions } from '../../../client/connection.ts';
 import { type RegistryOptions, withRegistry } from '../../../client/schemas/with-registry.ts';
 import { pairsOption } from '../../../options/options.ts';
 import type { ResultOptions } from '../../../output/result.ts';
+import { warn } from '../../../output/warning.ts';
+import { allowOlderOption, type OlderOptions, reportOlder } from '../older-version.ts';
 import { addExcludeOption, type DirectoryOptions } from './read-files.ts';
 import { Registration } from './registration.ts';
 import { findFailure, printReports, requireSchemas } from './report.ts';
 import { readDirectory } from './schema-directory.ts';
-import { chooseSubjects } from './subjects.ts';
+import { chooseSubjects, shortenSubjects } from './subjects.ts';
 
 const help = `
 Reads all .avsc, .proto and .json files, and registers each after its imports.
 Nothing is registered unless all pass the check, and a schema that its subject
 has already keeps its version. The exit code is 2 if a file is invalid.
 
-A file such as orders-value.avsc has the subject orders-value. Otherwise the
-subject is the full name of an Avro type, or the path below the directory.
+A file such as orders-value.avsc or orders-value.schema.json has the subject
+orders-value. Otherwise the subject is the full name of an Avro type, or the
+path below the directory.
 
 Examples:
   streambus schemas register-dir schemas --dry-run
   streambus schemas register-dir schemas --subject orders-value=order.proto`;
 
-interface RegisterDirOptions extends RegistryOptions, ResultOptions, DirectoryOptions {
+interface RegisterDirOptions extends RegistryOptions, ResultOptions, DirectoryOptions, OlderOptions {
   readonly subject?: readonly (readonly [string, string])[];
   readonly dryRun?: true;
 }
@@ -39,6 +42,7 @@ export function defineRegisterDir(command: Command, context: CliContext): void {
       pairsOption,
     )
     .option('--dry-run', 'only compare with the registered versions')
+    .addOption(allowOlderOption())
     .option('--strict', 'also fail for a warning, or a change that is not proved compatible');
   addExcludeOption(command);
   command
@@ -53,11 +57,14 @@ export function defineRegisterDir(command: Command, context: CliContext): void {
 async function run(directory: string, options: RegisterDirOptions, context: CliContext): Promise<void> {
   const files = await readDirectory(context, directory, options);
   requireSchemas(directory, files);
-  const subjects = chooseSubjects(files, options.subject ?? []);
+  const chosen = chooseSubjects(files, options.subject ?? []);
+  const named = options.subject?.map(([subject]) => subject) ?? [];
   await withRegistry(options, context, `cannot check ${directory}`, async (registry) => {
+    const subjects = await shortenSubjects(chosen, named, registry, (text, code) => warn(context, text, code));
     const registration = new Registration(registry, subjects);
     await registration.check(context.clock);
     let failure = findFailure(registration.reports, options, '; nothing was registered');
+    failure ??= reportOlder(context, options, registration.older);
     const passed = failure === undefined;
     if (passed && options.dryRun === undefined) failure = await register(registration);
     const { registered, reports } = registration;

@@ -3,9 +3,10 @@ import type { Schema } from '@streambus/schemas';
 import { type RegisteredVersion, subjectPath } from '../../../client/schemas/registered-versions.ts';
 import { RefusedRequest, type RegistryClient } from '../../../client/schemas/registry-client.ts';
 import { compare, readSubject } from '../compare.ts';
+import type { OlderVersion } from '../older-version.ts';
 import { type FileReport, type Finding, findingOf, Validator } from './report.ts';
 import type { LinkedFile } from './schema-directory.ts';
-import type { Subjects } from './subjects.ts';
+import { isTopicSubject, type Subjects } from './subjects.ts';
 
 const maxConcurrentFiles = 8;
 
@@ -25,6 +26,7 @@ export class Registration {
   readonly #registry: RegistryClient;
   readonly #subjects: Subjects;
   readonly #steps = new Map<LinkedFile, readonly Step[]>();
+  readonly #latestVersions = new Map<string, number | undefined>();
   /** Many schemas share their imports, so each response is requested once. */
   readonly #responses = new Map<string, Promise<unknown>>();
 
@@ -36,6 +38,16 @@ export class Registration {
 
   get reports(): readonly FileReport[] {
     return this.#allSteps().map(({ report }) => report);
+  }
+
+  /** The files that are older versions. Mere imports do not count, because a reference names its version. */
+  get older(): readonly OlderVersion[] {
+    const imported = new Set([...this.#subjects.keys()].flatMap(({ imports }) => imports.map(({ file }) => file)));
+    return this.#allSteps().flatMap(({ file, subject, report: { version } }) => {
+      const latest = this.#latestVersions.get(subject);
+      if (version === undefined || latest === undefined || version >= latest) return [];
+      return imported.has(file) && !isTopicSubject(subject) ? [] : [{ file: file.name, subject, version, latest }];
+    });
   }
 
   /** Changes nothing. */
@@ -91,6 +103,7 @@ export class Registration {
     const body = this.#bodyOf(file);
     try {
       const latest = (await this.#registry.find<readonly number[]>(`${path}/versions`))?.at(-1);
+      this.#latestVersions.set(subject, latest);
       const found = latest === undefined || body === undefined ? undefined : await this.#lookUp(path, body);
       if (found !== undefined) {
         const { version, id } = found;
