@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { connect, RetryAfter } from '@streambus/client';
 import { apis } from '@streambus/kafka';
 import { startCommand, useBroker, useDirectory } from '@streambus-testing/broker';
 import { ShareConsumer } from 'streambus';
@@ -269,4 +270,39 @@ it('does not take a second --group of a reset for a topic', async () => {
   const ended = await groups('--reset-offsets', '--group', 'first', '--group', 'orders', '--to-latest', '--execute');
   expect(ended).toMatchObject({ code: 2, stderr: expect.stringContaining('more than one group: first, orders') });
   expect(await committed('first')).toEqual([3]);
+});
+
+it('shows finished records, and keeps them on request', async () => {
+  await run('topics create stuck');
+  await using cluster = connect(test.broker.bootstrap);
+  await cluster.sendAll('stuck', Array(10).fill({ value: 'order' }));
+  let calls = 0;
+  const consumer = cluster.run('stuck', { group: 'stuck' }, ({ offset }) => {
+    calls++;
+    if (offset === 2) throw new RetryAfter(3_600_000);
+  });
+  await expect.poll(() => calls, waitOptions).toBe(10);
+  await consumer.close();
+  expect((await run('groups describe stuck')).stdout).toContain('Finished records are 7 of the lag of stuck-0.');
+  expect((await run('groups reset stuck --by 1 --dry-run')).stdout).toMatch(
+    /skips 1, reads 7 again\n.*--keep-finished/,
+  );
+  expect((await run('groups reset stuck --by 1 --keep-finished --yes')).stderr).toMatch(/skips 1, keeps 7 finished\n$/);
+  const { stdout: saved } = await run('groups describe stuck --json');
+  expect(JSON.parse(saved)).toMatchObject([{ partitions: [{ committedOffset: 3, finished: 7 }] }]);
+  const copied = await run('groups reset unstuck --from-file - --from-group stuck --dry-run', saved);
+  expect(copied.stdout).toContain('starts there, repeats any later finished records');
+});
+
+it.each(['classic', 'share'])('creates a %s group from the saved offsets of another', async (type) => {
+  const partitions = [{ topic: 'orders', partition: 0, committedOffset: 4 }];
+  const copy = (options: string) =>
+    run(`groups reset new-${type} --from-file - ${options}`, JSON.stringify([{ group: 'old', type, partitions }]));
+  expect(await copy('--yes')).toMatchObject({ code: 2, stderr: expect.stringContaining('--from-group') });
+  expect(await copy('--yes --from-group old')).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining('creates the group'),
+  });
+  const [described] = JSON.parse((await run(`groups describe new-${type} --json`)).stdout);
+  expect([described.type, described.partitions[0].committedOffset]).toEqual([type, 4]);
 });

@@ -1,3 +1,4 @@
+import { connect, RetryAfter } from '@streambus/client';
 import { apiRoutes } from '@streambus/console';
 import { apis } from '@streambus/kafka';
 import { createTopic, fresh, produceValues, useBroker } from '@streambus-testing/broker';
@@ -113,4 +114,24 @@ it.each([
   ];
   expect(shown.map(({ lag, isBeyondEnd = false }) => [lag, isBeyondEnd])).toEqual(Array(5).fill([0, isFlagged]));
   expect((await read('/metrics')).includes(`streambus_group_offset_beyond_end{group="${group}"`)).toBe(isFlagged);
+});
+
+it('shows finished records, and keeps them on request', async () => {
+  await createTopic(test.client, 'stuck');
+  await using cluster = connect(test.broker.bootstrap);
+  await cluster.sendAll('stuck', Array(10).fill({ value: 'order' }));
+  let calls = 0;
+  const consumer = cluster.run('stuck', { group: 'stuck' }, ({ offset }) => {
+    calls++;
+    if (offset === 2) throw new RetryAfter(3_600_000);
+  });
+  await expect.poll(() => calls).toBe(10);
+  await consumer.close();
+  const names = { group: 'stuck' };
+  const move = (records: number) =>
+    callApi(test.broker, groups.reset, { names, body: { to: { kind: 'by', records }, keepFinished: true } });
+  await expect(move(-1)).rejects.toMatchObject({ status: 400, message: expect.stringContaining('would go back') });
+  expect((await move(1)).partitions).toMatchObject([{ effect: { skipped: 1, repeated: 0, kept: 7 } }]);
+  expect(await callApi(test.broker, groups.describe, { names })).toMatchObject({ lag: 7, finished: 7 });
+  expect((await callApi(test.broker, groups.partitions, { names })).partitions).toMatchObject([{ finished: 7 }]);
 });

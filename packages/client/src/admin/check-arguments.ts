@@ -114,6 +114,7 @@ const resetOptions = withFields(
   {
     topics: optional(arrayOf('topics', topic)),
     dryRun: flag('dryRun'),
+    keepFinished: flag('keepFinished'),
   },
   'reject',
 );

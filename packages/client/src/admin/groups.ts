@@ -5,7 +5,7 @@ import { ClientError } from '../support/errors/client-error.ts';
 import { protocolError } from '../support/errors/protocol-error.ts';
 import type { PartitionOffset, Position } from './offsets.ts';
 import { describeGroup, describeIfType } from './operations/describe-groups.ts';
-import { commitOffsets, fetchGroupOffsets } from './operations/group-offsets.ts';
+import { commitOffsets, fetchGroupOffsets, type OffsetToCommit } from './operations/group-offsets.ts';
 import { type GroupRef, listGroups } from './operations/groups.ts';
 import { readMetadata } from './operations/metadata.ts';
 import { partitionName } from './operations/partitions.ts';
@@ -64,6 +64,11 @@ export type ResetPosition =
 export interface ResetOptions {
   /** Default: the topics for which the group has committed offsets. */
   readonly topics?: readonly TopicRef[];
+  /**
+   * Only skips unfinished records: those that a consumer group has finished after the new offsets stay finished. It refuses
+   * a share group, and a position before the current one. Default false: they are processed again.
+   */
+  readonly keepFinished?: boolean;
   /** Only returns what would change. */
   readonly dryRun?: boolean;
 }
@@ -91,7 +96,7 @@ export function groupOffsets(link: ClusterLink, id: string): Promise<readonly Pa
   });
 }
 
-export function setGroupOffsets(link: ClusterLink, id: string, offsets: readonly PartitionOffset[]): Promise<void> {
+export function setGroupOffsets(link: ClusterLink, id: string, offsets: readonly OffsetToCommit[]): Promise<void> {
   return withRetries(link, `set the offsets of the group ${id}`, async (transport) => {
     // A commit needs no Describe permission on the group.
     const group = await groupRef(transport, id).catch((thrown: unknown) => {
@@ -115,7 +120,7 @@ export async function resetGroupOffsets(
   position: ResetPosition,
   options: ResetOptions = {},
 ): Promise<readonly PlannedOffset[]> {
-  const { dryRun = false } = options;
+  const { dryRun = false, keepFinished = false } = options;
   const topics = options.topics?.map(topicName);
   const what = `reset the offsets of the group ${id}`;
   if (topics?.length === 0) {
@@ -138,7 +143,7 @@ export async function resetGroupOffsets(
     // Only the partitions that are reset need a leader.
     const selectedNames = new Set(selected.map(partitionName));
     throwIfAny(new Map([...read.leaderErrors].filter(([name]) => selectedNames.has(name))));
-    if (selected.length > 0) return planReset(transport, group, progress, selected, target);
+    if (selected.length > 0) return planReset(transport, group, progress, selected, target, keepFinished);
     throw new ClientError('CLIENT_INVALID', `cannot ${what}: it has no committed offsets, and no topics are specified`);
   });
   if (dryRun) return partitions;

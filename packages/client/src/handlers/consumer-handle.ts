@@ -93,6 +93,15 @@ export interface WorkHandle extends RunningWorker, Promise<void> {
 /** Where `seek` continues: an offset, an end of the partition, or the first record at or after a time. */
 export type SeekTarget = number | 'beginning' | 'end' | Date;
 
+export interface SeekOptions {
+  /**
+   * Only skips the unfinished records before the target, which must be an offset up to the end of the partition. Later
+   * records stay finished or in progress, and a target before the position has no effect. Records that were not read yet
+   * are skipped, and committed, when they are read. Not for `runInTransactions`. Default false.
+   */
+  readonly keepFinished?: boolean | undefined;
+}
+
 /** A running member of a consumer group. */
 export interface RunningConsumer extends RunningWorker {
   /**
@@ -108,9 +117,11 @@ export interface RunningConsumer extends RunningWorker {
    * target is committed at once. In `runInTransactions`, only the next transaction commits it, and `close` starts none.
    * There, aborted records before the target are processed again first; one that fails is skipped only by a seek to the next offset.
    *
+   * Finished records from the target on are processed again, unless `keepFinished` is set.
+   *
    * @throws ClientError `CLIENT_INVALID` if the partition is not assigned to this consumer
    */
-  seek(partition: TopicPartition, target: SeekTarget): void;
+  seek(partition: TopicPartition, target: SeekTarget, options?: SeekOptions): void;
 }
 
 /** A member of a consumer group from its start. As a promise, it settles like `done`. */
@@ -156,7 +167,7 @@ export interface Consumption extends Closable {
     readonly problems: readonly (ConsumerProblem | undefined)[];
   };
   setPaused(partitions: readonly PartitionSelector[] | undefined, isPaused: boolean): void;
-  seek(partition: TopicPartition, target: SeekTarget): void;
+  seek(partition: TopicPartition, target: SeekTarget, options?: SeekOptions): void;
   setConcurrency?(concurrency: number): void;
 }
 
@@ -203,7 +214,7 @@ export function startConsumption(
         throw invalid('setConcurrency needs a worker of work; close this consumer, and start another');
       consumption.setConcurrency(concurrency);
     },
-    seek: (partition, target) => consumption.seek(partition, target),
+    seek: (partition, target, options) => consumption.seek(partition, target, options),
     close: (options) => closeWithin(runner.link, options, async (deadline) => [await consumption.close(deadline)]),
   });
 }

@@ -50,6 +50,29 @@ export function runBitsWithin(maxBytes: number): number {
   return (maxBytes - overheadBytes) * 6;
 }
 
+/** Sorts and merges ranges, and cuts off what lies before `offset`. */
+export function mergeRanges(ranges: readonly OffsetRange[], offset: number): OffsetRange[] {
+  const merged: { from: number; to: number }[] = [];
+  for (const { from, to } of ranges.toSorted((one, other) => one.from - other.from)) {
+    if (to <= Math.max(from, offset)) continue;
+    const last = merged.at(-1);
+    if (last !== undefined && from <= last.to) last.to = Math.max(last.to, to);
+    else merged.push({ from: Math.max(from, offset), to });
+  }
+  return merged;
+}
+
+/** The runs from `offset` on. */
+export function epochsFrom(epochs: readonly EpochRun[], offset: number): EpochRun[] {
+  const { epoch = -1 } = epochs.findLast(({ from }) => from <= offset) ?? {};
+  return [{ from: offset, epoch }, ...epochs.filter(({ from }) => from > offset)];
+}
+
+/** The number of offsets from `start` to `end - 1` that are in the ranges. */
+export function countWithin(ranges: readonly OffsetRange[], start: number, end: number): number {
+  return ranges.reduce((sum, { from, to }) => sum + Math.max(0, Math.min(to, end) - Math.max(from, start)), 0);
+}
+
 /** Whether the metadata of a commit has finished ranges, of any version. */
 export function hasFinishedRanges(metadata: string | null): boolean {
   return metadata?.startsWith(prefix) === true;

@@ -1,9 +1,11 @@
+import { connect, RetryAfter } from '@streambus/client';
 import { apis } from '@streambus/kafka';
 import { connectKafka } from '@streambus-testing/harness';
 import type { Page } from 'playwright-core';
 import { startBroker } from 'streambus/testing';
 import { expect, test } from 'vitest';
 import { findChromium, openPage, startBrowser } from '../src/browser.ts';
+import { testInBrowser } from '../src/browser-test.ts';
 
 const look = { width: 1280, height: 800 };
 
@@ -95,3 +97,39 @@ test('a group is moved to other offsets after a preview, by keyboard', async (co
     });
   expect(problems).toEqual([]);
 });
+
+testInBrowser(
+  'a stuck record is skipped, and finished ones stay finished',
+  look,
+  async ({ page, bootstrap, createTopic, open }) => {
+    await createTopic('stuck');
+    await using cluster = connect(bootstrap);
+    await cluster.sendAll('stuck', Array(10).fill({ value: 'order' }));
+    let calls = 0;
+    const consumer = cluster.run('stuck', { group: 'stuck' }, ({ offset }) => {
+      calls++;
+      if (offset === 2) throw new RetryAfter(3_600_000);
+    });
+    await expect.poll(() => calls).toBe(10);
+    await consumer.close();
+    await open('groups/stuck');
+    await page.getByText('(7 finished)').waitFor();
+    await page.getByRole('button', { name: 'Reset offsets…' }).click();
+    const dialog = page.getByRole('dialog');
+    const preview = async (effect: string): Promise<void> => {
+      await dialog.getByRole('button', { name: 'Preview' }).click();
+      await dialog.getByText(effect).waitFor();
+    };
+    await dialog.getByLabel('Continue at').selectOption('by');
+    await dialog.getByLabel('Partition').fill('0');
+    for (const records of ['0', '1']) {
+      await dialog.getByRole('spinbutton', { name: 'Records' }).fill(records);
+      await preview('reads 7 again');
+    }
+    await dialog.getByLabel('Keep finished records').check();
+    await preview('keeps 7 finished');
+    await dialog.getByRole('button', { name: 'Reset offsets' }).click();
+    await dialog.waitFor({ state: 'detached' });
+    expect((await cluster.admin.lag('stuck')).partitions).toMatchObject([{ committedOffset: 3, finished: 7 }]);
+  },
+);

@@ -76,6 +76,7 @@ export function addGroupRoutes(app: ConsoleApp): void {
     const all = await readPartitions(cluster, group);
     const partitions = all.filter(({ committedOffset }) => committedOffset !== null);
     const { type, members, ...rest } = group;
+    const finished = all.reduce((sum, each) => sum + (each.finished ?? 0), 0);
     return {
       committedRecords: partitions.reduce((sum, { committedOffset }) => sum + (committedOffset ?? 0), 0),
       uncommittedPartitions: all.length - partitions.length,
@@ -83,6 +84,7 @@ export function addGroupRoutes(app: ConsoleApp): void {
       type: type as GroupSummary['type'],
       isQueue: (await findQueueGroups(cluster, [group])).size > 0,
       lag: totalLag(all),
+      ...(finished > 0 && { finished }),
       ...anyBeyondEnd(all),
       memberCount: members.length,
       members: members.slice(0, maxMembers).map((member) => ({

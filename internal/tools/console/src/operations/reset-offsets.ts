@@ -20,7 +20,7 @@ type Reset = z.infer<typeof resetRequest>;
 export async function planGroupReset(
   cluster: AdminTransport,
   group: DescribedGroup,
-  { to, topics, partition: only }: Reset,
+  { to, topics, partition: only, keepFinished }: Reset,
 ): Promise<ResetPlan> {
   const progress = (await readPartitions(cluster, group)).filter(({ committedOffset }) => committedOffset !== null);
   const { partitions, errors } = await readMetadata(cluster, [
@@ -35,7 +35,7 @@ export async function planGroupReset(
   const selected = partitions.filter(
     (each) => (only ?? each.partition) === each.partition && (to.kind !== 'by' || committed.has(partitionName(each))),
   );
-  if (selected.length > 0) return planReset(cluster, group, progress, selected, toTarget(to));
+  if (selected.length > 0) return planReset(cluster, group, progress, selected, toTarget(to), keepFinished);
   const message = `group ${group.group} has read none of these partitions; name the topics that it should read`;
   throw new ConsoleError(400, 'INVALID_REQUEST', message);
 }

@@ -52,10 +52,16 @@ const groupMember = z.object({
   partitionCount: z.number(),
 });
 
+const finished = z
+  .number()
+  .optional()
+  .describe('how much of the lag is records that have finished after the committed offset; absent: none');
+
 export const groupDescription = groupSummary.omit({ members: true }).extend({
   assignor: z.string().nullable(),
   members: z.array(groupMember).describe('the first 1000 members'),
   memberCount: z.number(),
+  finished,
   committedRecords: z.number().describe('the sum of the committed offsets; a reset makes it smaller'),
   uncommittedPartitions: z
     .number()
@@ -83,6 +89,7 @@ const groupPartition = z.object({
     ),
   endOffset: z.number().nullable().describe('null while the leader does not respond'),
   lag: z.number().nullable(),
+  finished,
   isBeyondEnd,
   memberId: z.string().nullable().describe('the member that reads the partition; null: none, or several'),
 });
@@ -110,6 +117,12 @@ export const resetRequest = z.strictObject({
     ),
   topics: z.array(z.string()).min(1).optional().describe('default: all topics that the group has read'),
   partition: z.number().int().min(0).optional().describe('only this partition of each topic'),
+  keepFinished: z
+    .boolean()
+    .default(false)
+    .describe(
+      'only skip unfinished records, and repeat no finished one; refused for a move back, and for a share group',
+    ),
   preview: z.boolean().default(false).describe('dry run: only return what would change'),
 });
 export type ResetRequest = z.input<typeof resetRequest>;
@@ -121,6 +134,18 @@ export const resetResult = z.object({
       from: z.number().nullable().describe('the current offset; null: none'),
       to: z.number().describe('the new offset, between the first record and the end'),
       isPending: z.literal(true).optional().describe('the offset stays, but overrides that of an open transaction'),
+      effect: z
+        .object({
+          skipped: z.number().describe('unfinished records before `to`'),
+          repeated: z.number().describe('finished records that will be processed again'),
+          kept: z.number().describe('records from `to` on that stay finished'),
+        })
+        .optional()
+        .describe('present if a consumer group has finished records after `from`'),
+      mayRepeat: z
+        .literal(true)
+        .optional()
+        .describe('an unknown number of finished records after `from` may be processed again'),
     }),
   ),
   isPreview: z.boolean(),

@@ -1,8 +1,10 @@
+import { countWithin } from '../../records/finished-ranges.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import type { GroupMember } from './describe-groups.ts';
+import { finishedRangesOf } from './finished-records.ts';
 import { type CommittedOffset, fetchOffsets } from './group-offsets.ts';
 import type { GroupRef } from './groups.ts';
-import { readMetadata } from './metadata.ts';
+import { type ClusterMetadata, readMetadata } from './metadata.ts';
 import { listOffsets, logEnd, logStart } from './offsets.ts';
 import { comparePartitions, type LedPartition, partitionName } from './partitions.ts';
 import type { Errors, Results } from './results.ts';
@@ -19,6 +21,8 @@ export interface PartitionProgress extends TopicPartition {
    * offset, all records of the partition count. Null if unknown.
    */
   readonly lag: number | null;
+  /** Present if a consumer group has finished records after its committed offset: how much of `lag` they are. */
+  readonly finished?: number;
   /** Present if the committed offset is beyond the end, so that the group would skip the next records. Reset it. */
   readonly isBeyondEnd?: true;
   /** The ids of the members that it is assigned to: at most one, except in a share group. */
@@ -61,8 +65,9 @@ export async function readProgress(transport: AdminTransport, groups: readonly G
   const starts = await listOffsets(transport, written, logStart);
   const values = new Map<string, readonly PartitionProgress[]>();
   for (const [group, partitions] of read) {
+    const finished = countFinished(group, committed.get(group) ?? [], metadata, ends.values);
     const progress = Array.from(partitions, ([name, partition]) =>
-      toProgress(partition, starts.values.get(name), ends.values.get(name)),
+      toProgress(partition, starts.values.get(name), ends.values.get(name), finished.get(name)),
     ).filter(({ committedOffset, members, lag }) => committedOffset !== null || members.length > 0 || lag !== 0);
     values.set(group, progress.sort(comparePartitions));
   }
@@ -104,10 +109,27 @@ function partitionsOf(
   return read;
 }
 
+function countFinished(
+  group: string,
+  committed: readonly CommittedOffset[],
+  cluster: ClusterMetadata | undefined,
+  ends: ReadonlyMap<string, number>,
+): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const each of committed) {
+    const ranges = finishedRangesOf(group, each, cluster)?.ranges;
+    if (ranges === undefined) continue;
+    const name = partitionName(each);
+    counts.set(name, countWithin(ranges, each.offset, ends.get(name) ?? Infinity));
+  }
+  return counts;
+}
+
 function toProgress(
   { topic, partition, offset, lag, members }: ReadPartition,
   start?: number,
   end?: number,
+  finished = 0,
 ): PartitionProgress {
   const from = offset ?? (end === 0 ? 0 : start);
   // A topic that was created again may end before the committed offset.
@@ -118,6 +140,7 @@ function toProgress(
     committedOffset: offset ?? null,
     endOffset: end ?? null,
     lag: lag ?? behind,
+    ...(finished > 0 && { finished }),
     members,
   };
   return offset !== undefined && end !== undefined && offset > end ? { ...progress, isBeyondEnd: true } : progress;

@@ -44,3 +44,23 @@ it.each([
   const plan = await planReset(transport, group, progress, selected, { kind: 'byRecords', records: -2 });
   expect(plan.partitions).toMatchObject([{ from, to: from - 2 }]);
 });
+
+it.each([
+  [0, undefined],
+  [50, true],
+])('says whether a share group with %i finished records repeats some', async (finished, mayRepeat) => {
+  const transport = transportOf({ startOffset: 10, finished, end: 100, arriving: 0 });
+  const group = { group: 'workers', type: 'share' };
+  const progress = (await readProgress(transport, [group])).values.get('workers') ?? [];
+  const plan = (keepFinished: boolean) =>
+    planReset(
+      transport,
+      group,
+      progress,
+      [{ topic: 'jobs', partition: 0, leader: 1 }],
+      { kind: 'offset', offset: 11 },
+      keepFinished,
+    );
+  expect((await plan(false)).partitions.map((each) => each.mayRepeat)).toEqual([mayRepeat]);
+  await expect(plan(true)).rejects.toThrow('is a share group');
+});

@@ -3,7 +3,8 @@ import { hasFinishedRanges } from '../../records/finished-ranges.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError, invalid } from '../../support/errors/client-error.ts';
 import { protocolError } from '../../support/errors/protocol-error.ts';
-import { type CommittedOffset, fetchGroupOffsets, fetchOffsets } from './group-offsets.ts';
+import { type FinishedPlan, planFinished, type ResetEffect } from './finished-records.ts';
+import { type CommittedOffset, fetchGroupOffsets, fetchOffsets, type OffsetToCommit } from './group-offsets.ts';
 import type { GroupRef } from './groups.ts';
 import { findLastOffset, timestampAt } from './last-records.ts';
 import { readMetadata } from './metadata.ts';
@@ -41,12 +42,16 @@ export interface PlannedOffset extends TopicPartition {
   readonly to: number;
   /** Set if the group is already at `to`, but an open transaction may commit another offset, which the reset overrides. */
   readonly isPending?: true;
+  /** Present if a consumer group has finished records after `from`, so that the two offsets do not tell the effect. */
+  readonly effect?: ResetEffect;
+  /** Set if an unknown number of finished records after `from` may be processed again, as in a share group. */
+  readonly mayRepeat?: true;
 }
 
 export interface ResetPlan {
   readonly partitions: readonly PlannedOffset[];
   /** The offsets to commit. */
-  readonly changes: readonly (TopicPartition & { readonly offset: number })[];
+  readonly changes: readonly OffsetToCommit[];
   /**
    * The names of the partitions in which the group keeps its position, and may have finished later records. They are
    * among the changes, because those records are only delivered again if the offset is set.
@@ -58,7 +63,8 @@ export interface ResetPlan {
  * Finds the new offsets of a group. Changes nothing.
  *
  * @param progress - the current progress of the group
- * @throws ClientError as {@link findRanges} and {@link resolveTarget}
+ * @param keepFinished - whether the finished records after the new offsets stay finished
+ * @throws ClientError as {@link planFinished}, {@link findRanges} and {@link resolveTarget}
  */
 export async function planReset(
   transport: AdminTransport,
@@ -66,34 +72,56 @@ export async function planReset(
   progress: readonly PartitionProgress[],
   selected: readonly LedPartition[],
   target: OffsetTarget,
+  keepFinished = false,
 ): Promise<ResetPlan> {
   await refuseQueue(transport, group, selected);
+  const isShare = group.type === 'share';
+  if (isShare && keepFinished)
+    throw invalid(
+      `${group.group} is a share group, whose reset cannot keep finished records; let a worker reject the record instead`,
+    );
   const current = indexBy(progress, partitionName);
-  const positions = await findPositions(transport, group, progress);
-  const ranges = (await findRanges(transport, selected)).map((range) => ({
-    ...range,
-    from: positions.get(partitionName(range)) ?? null,
-  }));
+  const commits = progress.length === 0 ? [] : await fetchGroupOffsets(transport, group);
+  const latest = indexBy(commits, partitionName);
+  const withRanges = new Set(commits.filter(({ metadata }) => hasFinishedRanges(metadata)).map(({ topic }) => topic));
+  const cluster = withRanges.size === 0 ? undefined : await readMetadata(transport, [...withRanges]);
+  const ranges = (await findRanges(transport, selected)).map((range) => {
+    const name = partitionName(range);
+    return { ...range, name, from: positionOf(latest.get(name), current.get(name)) };
+  });
   const resolved = await resolveTarget(transport, ranges, target);
   const unmoved = resolved.filter(({ from, to }) => from === to);
   const stable = await fetchStable(transport, group, unmoved);
-  const isPending = (each: (typeof unmoved)[number]): boolean => stable.get(partitionName(each))?.offset !== each.to;
-  const pending = new Set(group.type === 'share' ? [] : unmoved.filter(isPending).map(partitionName));
-  const partitions = resolved.map(({ topic, partition, from, to }): PlannedOffset => {
-    const planned = { topic, partition, from, to };
-    return pending.has(partitionName(planned)) ? { ...planned, isPending: true } : planned;
+  const planned = resolved.map((move) => {
+    const { name, topic, partition, from, to, end } = move;
+    const committed = latest.get(name);
+    const { metadata, ...finished }: FinishedPlan =
+      committed === undefined
+        ? {}
+        : isShare
+          ? planShare(committed, move)
+          : planFinished(group.group, committed, cluster, move, keepFinished);
+    const isPending = !isShare && from === to && stable.get(name)?.offset !== to;
+    const isAhead = isShare ? to < end : hasFinishedRanges(committed?.metadata ?? null);
+    const isRestarted = from === to && isAhead && !keepFinished;
+    const isChanged = from !== to || committed?.offset !== to || isRestarted || isPending;
+    const shown: PlannedOffset = { topic, partition, from, to, ...(isPending && { isPending }), ...finished };
+    return { name, shown, isRestarted, changes: isChanged ? [{ topic, partition, offset: to, metadata }] : [] };
   });
-  const isAhead = (each: (typeof unmoved)[number]): boolean =>
-    group.type === 'share' ? each.to < each.end : hasFinishedRanges(stable.get(partitionName(each))?.metadata ?? null);
-  const restarted = new Set(unmoved.filter(isAhead).map(partitionName));
-  const changes = partitions
-    .filter((each) => {
-      const name = partitionName(each);
-      const isThere = each.from === each.to && current.get(name)?.committedOffset === each.to;
-      return !isThere || restarted.has(name) || pending.has(name);
-    })
-    .map(({ topic, partition, to }) => ({ topic, partition, offset: to }));
-  return { partitions, changes, restarted };
+  return {
+    partitions: planned.map(({ shown }) => shown),
+    changes: planned.flatMap(({ changes }) => changes),
+    restarted: new Set(planned.filter(({ isRestarted }) => isRestarted).map(({ name }) => name)),
+  };
+}
+
+/** The lag of a share group shows whether records after its start offset are finished, but not which ones. */
+function planShare(
+  { lag, offset }: CommittedOffset,
+  { to, end }: { readonly to: number; readonly end: number },
+): FinishedPlan {
+  const hasFinished = lag === undefined || (lag > 0 && lag < end - offset);
+  return hasFinished && to < end ? { mayRepeat: true } : {};
 }
 
 /** The offsets that the coordinator confirms as stable (KIP-447), by the names of their partitions. */
@@ -110,25 +138,15 @@ async function fetchStable(
 }
 
 /**
- * Finds the position of a group in each partition, by name.
+ * The position of a group in a partition.
  *
  * The start offset of a share group only moves with its next change, so it stays behind after the last records. The
- * lag does not say which records are unfinished, so only a lag of 0 proves a later position. It is read again, because
- * `progress` has read it before the end offsets, and records may have arrived in between.
+ * lag does not say which records are unfinished, so only a lag of 0 proves a later position. It is taken from `latest`,
+ * because `progress` has read it before the end offsets, and records may have arrived in between.
  */
-async function findPositions(
-  transport: AdminTransport,
-  group: GroupRef,
-  progress: readonly PartitionProgress[],
-): Promise<ReadonlyMap<string, number | null>> {
-  const mayBeFinished = group.type === 'share' && progress.some(({ lag }) => lag === 0);
-  const latest = indexBy(mayBeFinished ? await fetchGroupOffsets(transport, group) : [], partitionName);
-  return new Map(
-    progress.map((each) => {
-      const name = partitionName(each);
-      return [name, latest.get(name)?.lag === 0 ? (each.endOffset ?? each.committedOffset) : each.committedOffset];
-    }),
-  );
+function positionOf(latest: CommittedOffset | undefined, progress: PartitionProgress | undefined): number | null {
+  if (latest === undefined) return null;
+  return latest.lag === 0 ? (progress?.endOffset ?? latest.offset) : latest.offset;
 }
 
 /** @throws ClientError `LEADER_NOT_AVAILABLE` if a leader does not respond, or the broker's final error */

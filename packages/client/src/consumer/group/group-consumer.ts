@@ -242,16 +242,30 @@ export class GroupConsumer implements GroupContext, Subscriber, Closable {
 
   /** Continues a partition at another position. @throws ClientError `CLIENT_INVALID` if it is not assigned */
   seek(partition: TopicPartition, start: StartAt): void {
-    const held = this.partitions.get(partition);
-    if (held === undefined || held.isMoving) {
-      const name = `partition ${partition.partition} of ${partition.topic}`;
-      throw new ClientError('CLIENT_INVALID', `cannot seek in ${name}, which is not assigned to this consumer`);
-    }
+    const held = this.#requireAssigned(partition);
+    held.skipOffset = 0;
     // A commit before the group's first start is recorded would make its other partitions start at their beginning.
     const mustWait = this.options.from === 'end' && this.#state === 'joining' && !held.hasStarted;
     if (mustWait) held.deferredSeek = start;
     else if (this.defersSeek(held, start)) this.notifyChange();
     else this.#seek(held, start);
+  }
+
+  /** Skips the unfinished records before an offset, and leaves all later ones as they are. @throws ClientError `CLIENT_INVALID` */
+  skipTo(partition: TopicPartition, offset: number): HeldPartition {
+    const held = this.#requireAssigned(partition);
+    held.skipTo(offset);
+    this.#onWorkEnd(held, true);
+    return held;
+  }
+
+  #requireAssigned(partition: TopicPartition): HeldPartition {
+    const held = this.partitions.get(partition);
+    if (held === undefined || held.isMoving) {
+      const name = `partition ${partition.partition} of ${partition.topic}`;
+      throw new ClientError('CLIENT_INVALID', `cannot seek in ${name}, which is not assigned to this consumer`);
+    }
+    return held;
   }
 
   #startReading(held: HeldPartition, start: GroupStart): void {
@@ -401,6 +415,8 @@ export class GroupConsumer implements GroupContext, Subscriber, Closable {
     const { nextOffset: offset, leaderEpoch, topicId, missing } = batch;
     const position = { offset, leaderEpoch, topicId };
     if (missing?.reason === 'replaced') {
+      // Other records will have the offsets that were skipped.
+      held.skipOffset = Math.min(held.skipOffset, missing.from);
       if (this.options.isTransactional) held.fallBack(missing.to, position);
       else held.progress.dropFrom(missing.from);
     }

@@ -1,6 +1,7 @@
 import { batchMaxTimestamp } from '@streambus/kafka';
 import { type Deferred, defer } from '@streambus/runtime';
 import type { TopicPartition } from '../../records/topic-partition.ts';
+import { invalid } from '../../support/errors/client-error.ts';
 import { edges, type FetchedBatch, type PartitionFetch, type StartAt } from '../fetch/core/partition-fetch.ts';
 import type { BatchIdentity } from './core/inherited-ranges.ts';
 import { PartitionProgress, type ProgressPosition, type WorkStep } from './core/partition-progress.ts';
@@ -38,6 +39,8 @@ export class HeldPartition implements TopicPartition {
   soughtTopicId: string | undefined;
   /** Resolves when the offset of the last seek was compared with the end of the partition. */
   seekCheck: Promise<void> | undefined;
+  /** Records before this offset count as finished when they are read. */
+  skipOffset = 0;
   committed: ProgressPosition | undefined;
   /** The `rangesVersion` of `progress` at its last commit. */
   committedRanges = 0;
@@ -134,10 +137,34 @@ export class HeldPartition implements TopicPartition {
     this.#failure = undefined;
   }
 
-  /** Call it for each record that is read, in order. @returns false if an earlier owner has finished it */
+  /** Finishes the records before `offset` without processing them. @throws ClientError `CLIENT_INVALID` */
+  skipTo(offset: number): void {
+    this.#requireWithinLog(offset);
+    this.skipOffset = Math.max(this.skipOffset, offset);
+    this.progress.finishAllBefore(offset);
+    if (this.#failure !== undefined && this.#failure.offset < offset) this.forgetFailure();
+  }
+
+  /** A target beyond the end would skip records that are not written yet. */
+  #requireWithinLog(target: number): void {
+    const { topic, partition, endOffset } = this;
+    if (endOffset >= 0 && target > endOffset)
+      throw invalid(
+        `cannot seek to offset ${target} of ${topic}-${partition}, which ended at ${endOffset} when it was last fetched`,
+      );
+  }
+
+  /**
+   * Call it for each record that is read, in order.
+   *
+   * @returns false if it is skipped, or an earlier owner has finished it
+   * @throws ClientError `CLIENT_INVALID` if {@link skipTo} came before the first fetch, with an offset beyond the end
+   */
   admit(offset: number, batch: FetchedBatch): boolean {
     if (batch !== this.#batch) this.#openBatch(batch);
-    return !this.progress.isInherited(offset, this.#identity);
+    const isSkipped = offset < this.skipOffset;
+    if (isSkipped) this.#requireWithinLog(this.skipOffset);
+    return !this.progress.isInherited(offset, this.#identity) && !isSkipped;
   }
 
   /** Releases the memory of the batch whose last record was taken. */

@@ -12,13 +12,15 @@ import type { Abandoned } from '../../support/closing/close-error.ts';
 import type { Deadline } from '../../support/closing/deadline.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { messageOf } from '../../support/options/callbacks.ts';
-import type { Consumption, PartitionStatus, SeekTarget } from '../consumer-handle.ts';
+import type { Consumption, PartitionStatus, SeekOptions, SeekTarget } from '../consumer-handle.ts';
 import type { Runner } from '../runner.ts';
 
 /** The worker of a group consumer. */
 export interface GroupRun {
   /** Starts the consumer. */
   run(): Promise<void>;
+  /** Absent if records cannot finish out of order. */
+  skipTo?(partition: TopicPartition, offset: number): void;
   /** Those that the consumer does not know of. */
   readonly outages?: Iterable<Outage>;
 }
@@ -96,11 +98,16 @@ export class GroupConsumption implements Consumption {
     this.#consumer.notifyChange();
   }
 
-  seek(partition: TopicPartition, target: SeekTarget): void {
+  seek(partition: TopicPartition, target: SeekTarget, options: SeekOptions = {}): void {
     const { topic, partition: index } = toSelector(partition) ?? {};
     if (topic === undefined || index === undefined)
       throw invalid('the partition of seek', partition, "an object such as { topic: 'orders', partition: 0 }");
-    this.#consumer.seek({ topic, partition: index }, toStart(target));
+    const start = toStart(target);
+    if (!keepsFinished(options)) this.#consumer.seek({ topic, partition: index }, start);
+    else if (!('offset' in start)) throw invalid('the target of seek with keepFinished', target, 'an offset');
+    else if (this.#worker.skipTo === undefined)
+      throw invalid('keepFinished of seek', true, 'omitted in runInTransactions, which finishes records in order');
+    else this.#worker.skipTo({ topic, partition: index }, start.offset);
   }
 }
 
@@ -126,6 +133,14 @@ function toSelector(value: PartitionSelector | null): NamedSelector | undefined 
   const { partition } = value;
   // The form of kafkajs, `{ topic, partitions }`, would select the whole topic.
   return (partition === undefined ? !('partitions' in value) : isIndex(partition)) ? { topic, partition } : undefined;
+}
+
+/** Ignoring a misspelled option would repeat finished records. */
+function keepsFinished(options: SeekOptions): boolean {
+  const { keepFinished = false, ...others } = options ?? {};
+  const isValid = isObject(options) && !Array.isArray(options) && Object.keys(others).length === 0;
+  if (isValid && typeof keepFinished === 'boolean') return keepFinished;
+  throw invalid('the argument options of seek', options, 'an object with only keepFinished, which is true or false');
 }
 
 function toStart(target: SeekTarget): StartAt {

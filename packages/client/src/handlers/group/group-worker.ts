@@ -2,6 +2,7 @@ import type { Timer } from '@streambus/runtime';
 import { type Attempt, abandonedError, CurrentAttempt } from '../../consumer/attempt.ts';
 import type { GroupConsumer } from '../../consumer/group/group-consumer.ts';
 import type { DecodedRecord, LimitCodec } from '../../consumer/read/received-record.ts';
+import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
 import { isCorruption } from '../../support/errors/corrupt-batch.ts';
 import { RetryAfter } from '../../support/errors/handler-errors.ts';
@@ -39,6 +40,8 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
   readonly #ready: Task[] = [];
   /** The waiting tasks that need the end of a backoff or, without a timer, of a pause. */
   readonly #parked = new Map<Task, Timer | undefined>();
+  /** The tasks that must drop their records before an offset. Undefined until the first {@link skipTo}. */
+  #skipped: WeakMap<Task, number> | undefined;
   /** Ready tasks take turns with new ones. If handlers fail slowly, there are always some. */
   #prefersReady = false;
   #totalBytes = 0;
@@ -76,6 +79,20 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
     }
   }
 
+  /** Starts no further attempt for the records before an offset. @throws ClientError `CLIENT_INVALID` */
+  skipTo(partition: TopicPartition, offset: number): void {
+    const held = this.consumer.skipTo(partition, offset);
+    this.#skipped ??= new WeakMap();
+    for (const task of [...this.#waiting.items, ...this.#calls.items.flatMap(({ tasks }) => tasks)]) {
+      if (task.work.held !== held || (task.records[0]?.offset ?? offset) >= offset) continue;
+      this.#skipped.set(task, held.skipOffset);
+      if (this.#parked.has(task)) this.#unpark(task);
+    }
+    this.consumer.wake();
+  }
+
+  readonly #mayStart = (task: Task): boolean => task.mayStart && !this.#skipped?.has(task);
+
   /** Notes a task that cannot start yet. */
   protected hold(task: Task): void {
     task.waitingSlot ??= this.#waiting.add(task);
@@ -109,7 +126,7 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
         const tasks = this.#next();
         if (tasks === undefined) break;
         if (this.#waiting.size > 0) for (const task of tasks) this.#endWait(task);
-        if (tasks.every(mayStart)) void this.#call(tasks);
+        if (tasks.every(this.#mayStart)) void this.#call(tasks);
         else for (const task of tasks) this.#putAside(task);
       }
     } catch (thrown) {
@@ -134,7 +151,7 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
       try {
         const decoding = decodeAll(records, this.consumer.limitCodec);
         if (decoding !== undefined) await Promise.all(decoding);
-        const isCalled = tasks.every(mayStart);
+        const isCalled = tasks.every(this.#mayStart);
         // The handler of a batch gets its own array, which it may change.
         const given = subject === records ? records.slice() : subject;
         const handler = this.#handler;
@@ -160,7 +177,8 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
     const { link, options } = this.runner;
     if (!(thrown instanceof RetryAfter)) {
       for (const { work, first } of tasks)
-        if (!work.isObsolete) work.held.noteFailure(first.offset, thrown, link.ports.clock.monotonicMs());
+        if (!work.isObsolete && first.offset >= work.held.skipOffset)
+          work.held.noteFailure(first.offset, thrown, link.ports.clock.monotonicMs());
       this.runner.report(thrown, subject);
     }
     for (const task of tasks) {
@@ -190,16 +208,19 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
     else this.#end(task, true);
   }
 
-  /** Lets a task wait until it may start, or gives it back. */
+  /** Lets a task wait until it may start, unless it is given back or skipped. */
   #putAside(task: Task): void {
+    const skipOffset = this.#skipped?.get(task);
+    this.#skipped?.delete(task);
     if (task.work.isObsolete) this.#end(task, false);
+    else if (skipOffset !== undefined && !task.skipTo(skipOffset)) this.#end(task, true);
     else if (task.work.held.isPaused) this.#park(task, undefined);
     else this.enqueue(task);
   }
 
   #postpone(task: Task, delayMs: number): void {
-    if (task.work.isObsolete) {
-      this.#end(task, false);
+    if (task.work.isObsolete || this.#skipped?.has(task)) {
+      this.#putAside(task);
       return;
     }
     if (!task.isRetrying) task.work.held.retrying++;
@@ -241,7 +262,6 @@ export abstract class GroupWorker<Options extends RunOptions | BatchOptions> {
   }
 }
 
-const mayStart = (task: Task): boolean => task.mayStart;
 const nextOf = (task: Task): DecodedRecord[] => task.next();
 
 /** @returns the promises of asynchronous codecs, if there are any */

@@ -70,8 +70,18 @@ export class Task extends Retries {
 
   /** Marks the records of the last attempt as processed, if others are left. @returns whether others are left */
   advance(): boolean {
-    if (this.#pieces === undefined) return false;
-    const count = this.#pieces.pop() ?? 0;
+    return this.#pieces !== undefined && this.#finishFirst(this.#pieces.pop() ?? 0);
+  }
+
+  /** Like {@link advance}, for the records before an offset. */
+  skipTo(offset: number): boolean {
+    const count = this.records.findLastIndex((record) => record.offset < offset) + 1;
+    if (count === 0) return true;
+    this.#pieces = undefined;
+    return this.#finishFirst(count);
+  }
+
+  #finishFirst(count: number): boolean {
     this.#parts ??= [{ work: this.work, count: this.records.length }];
     this.records = this.records.slice(count);
     this.final = undefined;

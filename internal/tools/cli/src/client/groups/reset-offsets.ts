@@ -38,6 +38,7 @@ export async function planGroupReset(
   group: ListedGroup,
   names: readonly PartitionSelector[],
   target: ResetTarget,
+  keepFinished: boolean,
 ): Promise<GroupResetPlan> {
   const what = `cannot reset ${JSON.stringify(group.group)}`;
   const { values, errors } = await readProgress(transport, [group]);
@@ -49,12 +50,18 @@ export async function planGroupReset(
     const reason = target.kind === 'listed' ? `${target.source} has none of them` : 'it has read no topic that exists';
     throw new CliError('CLI_FAILED', `${what}: ${reason}; name other partitions`);
   }
-  const plan = await planReset(transport, group, progress, selected, target).catch(explainPlanError);
+  const plan = await planReset(transport, group, progress, selected, target, keepFinished).catch(explainPlanError);
   const expired = plan.partitions.filter(
     (each) => target.kind === 'listed' && target.offsets.get(partitionName(each)) !== each.to,
   );
   const ofExpired = `the records at the saved offsets of ${listNames(expired)} are deleted, so the group continues after them`;
-  return { ...plan, deletions, problems: expired.length === 0 ? problems : [...problems, ofExpired] };
+  // A file does not say which records were finished, so they cannot be restored.
+  const partitions = plan.partitions.map((each) =>
+    each.effect === undefined && target.withFinished?.has(partitionName(each))
+      ? { ...each, mayRepeat: true as const }
+      : each,
+  );
+  return { ...plan, partitions, deletions, problems: expired.length === 0 ? problems : [...problems, ofExpired] };
 }
 
 function listNames(partitions: readonly TopicPartition[]): string {

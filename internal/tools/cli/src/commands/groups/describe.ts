@@ -108,7 +108,11 @@ function formatPartitions({ type, partitions }: GroupReport, members: ReadonlyMa
     each.endOffset === null ? '?' : String(each.endOffset),
     each.members.map((id) => nameMember(members.get(id))).join(', ') || '-',
   ]);
-  return formatTable(['PARTITION', 'LAG', type === 'share' ? 'START' : 'COMMITTED', 'END', 'READ BY'], rows);
+  const notes = partitions
+    .filter((each) => each.finished !== undefined)
+    .map((each) => `Finished records are ${each.finished} of the lag of ${partitionName(each)}.\n`);
+  const table = formatTable(['PARTITION', 'LAG', type === 'share' ? 'START' : 'COMMITTED', 'END', 'READ BY'], rows);
+  return notes.length === 0 ? table : `${table}\n${notes.join('')}`;
 }
 
 function nameMember(member: GroupMember | undefined): string {

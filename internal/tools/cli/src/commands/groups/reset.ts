@@ -3,6 +3,7 @@ import {
   findCoordinator,
   type ListedGroup,
   type OffsetTarget,
+  type PlannedOffset,
   partitionName,
 } from '@streambus/client/admin';
 import { countedPartitions } from '@streambus/runtime';
@@ -33,14 +34,18 @@ Stop the consumers of the group first: they would commit their own offsets
 again. The command shows what it will do, and asks before it does it.
 A date without a zone is local time. In a share group, --by counts from the
 start offset. --from-file deletes the offsets that the file has as null.
+Finished records after the new offset are processed again, unless you add
+--keep-finished.
 
 Examples:
   streambus groups reset billing --to-time 2h        read the last 2 hours again
   streambus groups reset billing --by -2h            2 hours before its position
   streambus groups reset billing orders-3 --to-offset 4200
+  streambus groups reset billing orders-3 --by 1 --keep-finished
   streambus groups reset billing --to-end --dry-run  show it only
   streambus groups describe billing --json > before.json
-  streambus groups reset billing --from-file before.json`;
+  streambus groups reset billing --from-file before.json
+  streambus groups reset audit --from-file before.json --from-group billing`;
 
 interface ResetOptions extends ResultOptions, ConnectionOptions, GroupOption, StrictOption {
   readonly topic?: readonly PartitionSelector[];
@@ -52,6 +57,8 @@ interface ResetOptions extends ResultOptions, ConnectionOptions, GroupOption, St
   readonly last?: number;
   readonly by?: OffsetTarget;
   readonly fromFile?: string;
+  readonly fromGroup?: string;
+  readonly keepFinished?: true;
   readonly dryRun?: true;
   readonly yes?: true;
 }
@@ -75,7 +82,14 @@ export function defineReset(command: Command, context: CliContext): void {
     .option('--by <CHANGE>', 'back by records (-100) or by a duration (-2h), or forward (100, 2h)', (text) =>
       changeOption(text, context.clock.wallTimeMs()),
     )
-    .option('--from-file <FILE>', 'to saved offsets: the output of "describe --json", or an export of Kafka')
+    .option(
+      '--from-file <FILE>',
+      'to saved offsets: the output of "describe --json", an export of Kafka, or a file for rpk',
+    )
+    .option('--from-group <GROUP>', 'with --from-file: take the offsets that the file has for this other group')
+    .addOption(
+      new Option('--keep-finished', 'only skip unfinished records, and repeat no finished one').conflicts('fromFile'),
+    )
     .option('--dry-run', 'show what would change')
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON');
@@ -112,8 +126,10 @@ async function reset(
   const what = `cannot reset ${JSON.stringify(name)}`;
   const connection = await readConnection(options, context);
   const transport = createTransport(connection, what);
-  const group = await requireIdle(transport, name, names, what);
-  const planned = await planGroupReset(transport, group, names, target);
+  const group = await requireIdle(transport, name, newGroupType(names, target), what);
+  const planned = await planGroupReset(transport, group, names, target, options.keepFinished === true);
+  if (group.absence !== undefined && names.length === 0)
+    context.stderr.write(`streambus: the reset creates the group, because ${group.absence}\n`);
   const { partitions, changes, deletions, problems } = planned;
   const warn = (problem: string): void => {
     if (options.strict) throw new CliError('CLI_FAILED', `${what} completely: ${problem}`);
@@ -127,8 +143,8 @@ async function reset(
   });
   const changed = [...changes, ...deletions];
   if (options.dryRun === true || changed.length === 0)
-    return printResult(context, options, report(deletions), formatPlan(planned));
-  context.stderr.write(formatPlan(planned));
+    return printResult(context, options, report(deletions), formatPlan(planned, options));
+  context.stderr.write(formatPlan(planned, options));
   if (options.yes !== true) {
     const question = `Change where ${JSON.stringify(name)} continues in ${countedPartitions(changed.length)}?`;
     const consequence = `${JSON.stringify(name)} will continue elsewhere`;
@@ -153,33 +169,46 @@ async function readTarget(group: string, options: ResetOptions, context: CliCont
     ['--by', by],
     ['--from-file', fromFile],
   ];
+  if (options.fromGroup !== undefined && fromFile === undefined)
+    throw new CliError(
+      'CLI_USAGE',
+      '--from-group needs --from-file; save the offsets with "streambus groups describe GROUP --json"',
+    );
   const flags = given.flatMap(([flag, value]) => (value === undefined ? [] : flag));
   if (flags.length !== 1) {
     const problem = flags.length === 0 ? 'the new position is missing' : `${flags.join(' and ')} cannot be combined`;
     throw new CliError('CLI_USAGE', `${problem}; allowed: one of ${given.map(([flag]) => flag).join(', ')}`);
   }
   if (fromFile !== undefined)
-    return parseOffsets(await readFileOption(context, '--from-file', fromFile), group, fromFile);
+    return parseOffsets(await readFileOption(context, '--from-file', fromFile), options.fromGroup ?? group, fromFile);
   if (last !== undefined) return { kind: 'last', records: BigInt(last) };
   return toOffset ?? toTime ?? by ?? { kind: toBeginning === true ? 'beginning' : 'end' };
 }
 
+/** A group that does not exist is created by its first offsets, if arguments or a file name the partitions. */
+function newGroupType(names: readonly PartitionSelector[], target: ResetTarget): 'classic' | 'share' | undefined {
+  if (target.isShare) return 'share';
+  return names.length > 0 || target.kind === 'listed' ? 'classic' : undefined;
+}
+
 /**
- * Finds a group without members. One that does not exist is created by its first offsets, if the partitions are named.
+ * Finds a group without members.
  *
+ * @param newType - undefined if the group must exist
  * @throws CliError if the group has members
  */
 async function requireIdle(
   transport: AdminTransport,
   name: string,
-  names: readonly PartitionSelector[],
+  newType: 'classic' | 'share' | undefined,
   what: string,
-): Promise<ListedGroup> {
+): Promise<ListedGroup & { readonly absence?: string }> {
   const found = await findGroups(transport, [name]);
-  if (found.missing.length > 0 && names.length > 0) {
+  if (found.missing.length > 0 && newType !== undefined) {
     return {
       group: name,
-      type: 'classic',
+      type: newType,
+      absence: found.describeMissing(name),
       state: 'Empty',
       coordinator: await findCoordinator(transport, 'group', name),
     };
@@ -190,20 +219,34 @@ async function requireIdle(
   throw new CliError('CLI_FAILED', `${what}: ${members}; stop its consumers first`);
 }
 
-function formatPlan({ partitions, restarted, deletions }: GroupResetPlan): string {
-  const rows = partitions.map(({ from, to, ...partition }) => [
-    partitionName(partition),
-    from === null ? '-' : String(from),
-    String(to),
-    restarted.has(partitionName(partition)) ? 'reads all from there' : describeChange(from, to, partition.isPending),
+function formatPlan({ partitions, restarted, deletions }: GroupResetPlan, options: ResetOptions): string {
+  const rows = partitions.map((each) => [
+    partitionName(each),
+    each.from === null ? '-' : String(each.from),
+    String(each.to),
+    describeEffect(each, restarted.has(partitionName(each))),
   ]);
   const deleted = deletions.map((each) => [partitionName(each), String(each.from), '-', 'has no offset again']);
-  return formatTable(['PARTITION', 'FROM', 'TO', 'EFFECT'], [...rows, ...deleted]);
+  const table = formatTable(['PARTITION', 'FROM', 'TO', 'EFFECT'], [...rows, ...deleted]);
+  const mayKeep =
+    !options.keepFinished && options.fromFile === undefined && partitions.every(({ from, to }) => to >= (from ?? 0));
+  const repeats = partitions.some(({ from, to, effect }) => from !== to && (effect?.repeated ?? 0) > 0);
+  return mayKeep && repeats
+    ? `${table}To skip records without repeating the finished ones, add --keep-finished.\n`
+    : table;
 }
 
-function describeChange(from: number | null, to: number, isPending = false): string {
-  if (isPending) return 'overrides an open transaction';
-  if (from === null) return 'starts there';
-  if (from === to) return 'stays';
-  return to < from ? `reads ${from - to} again` : `skips ${to - from}`;
+function describeEffect({ from, to, isPending, effect, mayRepeat }: PlannedOffset, isRestarted: boolean): string {
+  const distance = to - (from ?? to);
+  const { skipped, repeated, kept } = effect ?? { skipped: distance, repeated: -distance, kept: 0 };
+  const parts = [
+    from === null && 'starts there',
+    isPending && 'overrides an open transaction',
+    isRestarted && 'reads all from there',
+    distance > 0 && `skips ${mayRepeat ? 'up to ' : ''}${skipped}`,
+    repeated > 0 && `reads ${repeated} again`,
+    kept > 0 && `keeps ${kept} finished`,
+    mayRepeat && !isRestarted && 'repeats any later finished records',
+  ];
+  return parts.filter(Boolean).join(', ') || 'stays';
 }

@@ -4,6 +4,7 @@ import { useMemo } from 'preact/hooks';
 import { useResource } from '../../api/resource.ts';
 import { EmptyState } from '../../parts/empty-state.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
+import { formatCount } from '../../parts/format.ts';
 import { type Column, Table } from '../../parts/table.tsx';
 import { Text } from '../../parts/text.tsx';
 import { linkTo } from '../../shell/router.ts';
@@ -37,10 +38,11 @@ const columns: readonly Column<Row>[] = [
   {
     title: 'Lag',
     isNumber: true,
-    cell: ({ lag, isBeyondEnd }) => (
+    cell: ({ lag, finished, isBeyondEnd }) => (
       <>
         {isBeyondEnd && <BeyondEnd />}
         <Count value={lag} reason="unknown: the leader does not respond" />
+        {finished !== undefined && <div class="faint">{formatCount(finished)} finished</div>}
       </>
     ),
   },

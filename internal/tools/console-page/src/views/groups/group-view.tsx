@@ -141,12 +141,13 @@ function Description({ group }: { readonly group: GroupDescription }) {
 }
 
 /** The lag, and in how many partitions the group has no committed offset. */
-function Lag({ group: { lag, isBeyondEnd, uncommittedPartitions } }: { readonly group: GroupDescription }) {
+function Lag({ group: { lag, finished, isBeyondEnd, uncommittedPartitions } }: { readonly group: GroupDescription }) {
   const isKnown = uncommittedPartitions === 0;
   return (
     <>
       {isBeyondEnd && <BeyondEnd />}
       {(lag !== null || isKnown) && <Count value={lag} />}
+      {finished !== undefined && <span class="faint"> ({formatCount(finished)} finished)</span>}
       {!isKnown && (
         <span class="faint">
           {lag !== null && ', '}

@@ -5,7 +5,7 @@ import { useAction } from '../../api/action.ts';
 import { send } from '../../api/request.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
-import { Field } from '../../parts/field.tsx';
+import { Check, Field } from '../../parts/field.tsx';
 import { formatCount } from '../../parts/format.ts';
 import { notify } from '../../parts/notices.tsx';
 import { Table } from '../../parts/table.tsx';
@@ -52,9 +52,10 @@ export function ResetDialog({
     event.preventDefault();
     action.run(new FormData(event.currentTarget));
   };
-  // A share group may have finished records after its position, which a reset to the same offset delivers again.
+  // A group may have finished records after its position, which a reset to the same offset delivers again.
   const changes = preview.value?.result.partitions.filter(
-    ({ from, to, isPending }) => from !== to || isPending || group.type === 'share',
+    ({ from, to, isPending, effect, mayRepeat }) =>
+      from !== to || isPending || mayRepeat || (effect?.repeated ?? 0) > 0 || group.type === 'share',
   );
   return (
     <Dialog
@@ -98,7 +99,15 @@ export function ResetDialog({
               ))}
             </select>
           </Field>
+          <Field label="Partition">
+            <input name="partition" type="number" min={0} placeholder="all" />
+          </Field>
         </div>
+        {group.finished !== undefined && (
+          <Check label="Keep finished records: only skip unfinished ones">
+            <input name="keepFinished" type="checkbox" />
+          </Check>
+        )}
         {changes !== undefined && <Changes changes={changes} />}
         {group.memberCount > 0 && <p class="error">Consumers of the group are connected. Stop them first.</p>}
         <ErrorText error={action.error.value} />
@@ -134,7 +143,7 @@ function TargetField({ target }: { readonly target: Target }) {
   if (target === 'by') {
     return (
       <Field label="Records" hint="With a minus, they are read again">
-        <input name="records" type="number" required value={-100} />
+        <input name="records" type="number" required defaultValue={-100} />
       </Field>
     );
   }
@@ -148,11 +157,29 @@ function TargetField({ target }: { readonly target: Target }) {
 
 function requestOf(kind: Target, fields: FormData): ResetRequest {
   const topic = String(fields.get('topic') ?? '');
-  const topics = topic === '' ? {} : { topics: [topic] };
-  if (kind === 'time') return { ...topics, to: { kind, time: new Date(String(fields.get('time'))).toISOString() } };
-  if (kind === 'by') return { ...topics, to: { kind, records: Number(fields.get('records')) } };
-  if (kind === 'offset') return { ...topics, to: { kind, offset: Number(fields.get('offset')) } };
-  return { ...topics, to: { kind } };
+  const partition = String(fields.get('partition') ?? '');
+  const common = {
+    ...(topic !== '' && { topics: [topic] }),
+    ...(partition !== '' && { partition: Number(partition) }),
+    ...(fields.has('keepFinished') && { keepFinished: true }),
+  };
+  if (kind === 'time') return { ...common, to: { kind, time: new Date(String(fields.get('time'))).toISOString() } };
+  if (kind === 'by') return { ...common, to: { kind, records: Number(fields.get('records')) } };
+  if (kind === 'offset') return { ...common, to: { kind, offset: Number(fields.get('offset')) } };
+  return { ...common, to: { kind } };
+}
+
+function describeEffect({ from, to, isPending, effect, mayRepeat }: ResetResult['partitions'][number]): string[] {
+  if (from === null) return [];
+  const { skipped, repeated, kept } = effect ?? { skipped: to - from, repeated: from - to, kept: 0 };
+  const parts = [
+    isPending && 'overrides an open transaction',
+    to > from && `skips ${mayRepeat ? 'up to ' : ''}${formatCount(skipped)}`,
+    repeated > 0 && `reads ${formatCount(repeated)} again`,
+    kept > 0 && `keeps ${formatCount(kept)} finished`,
+    mayRepeat && 'repeats any later finished records',
+  ].filter((part) => typeof part === 'string');
+  return parts.length === 0 ? ['reads all from there'] : parts;
 }
 
 function Changes({ changes }: { readonly changes: ResetResult['partitions'] }) {
@@ -167,15 +194,7 @@ function Changes({ changes }: { readonly changes: ResetResult['partitions'] }) {
           { title: 'Partition', cell: ({ topic, partition }) => `${topic} ${partition}` },
           { title: 'From', isNumber: true, cell: ({ from }) => (from === null ? 'none' : formatCount(from)) },
           { title: 'To', isNumber: true, cell: ({ to }) => formatCount(to) },
-          {
-            title: 'Effect',
-            cell: ({ from, to, isPending }) => {
-              if (isPending) return 'overrides an open transaction';
-              if (from === null) return '';
-              if (from === to) return 'reads all from there';
-              return from > to ? `reads ${formatCount(from - to)} again` : `skips ${formatCount(to - from)}`;
-            },
-          },
+          { title: 'Effect', cell: (change) => describeEffect(change).map((part) => <div key={part}>{part}</div>) },
         ]}
       />
       {changes.length > shownPartitions && (

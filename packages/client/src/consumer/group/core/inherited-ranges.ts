@@ -1,4 +1,4 @@
-import type { EpochRun, FinishedRanges, OffsetRange } from '../../../records/finished-ranges.ts';
+import type { FinishedRanges } from '../../../records/finished-ranges.ts';
 
 /** What identifies the records of a batch, together with their offsets. */
 export interface BatchIdentity {
@@ -44,22 +44,4 @@ export class InheritedRanges {
       return 'replaced';
     return (ranges[this.#range]?.from ?? Infinity) <= offset ? 'finished' : 'unfinished';
   }
-}
-
-/** Sorts and merges ranges, and cuts off what lies before `offset`. */
-export function mergeRanges(ranges: readonly OffsetRange[], offset: number): OffsetRange[] {
-  const merged: { from: number; to: number }[] = [];
-  for (const { from, to } of ranges.toSorted((one, other) => one.from - other.from)) {
-    if (to <= Math.max(from, offset)) continue;
-    const last = merged.at(-1);
-    if (last !== undefined && from <= last.to) last.to = Math.max(last.to, to);
-    else merged.push({ from: Math.max(from, offset), to });
-  }
-  return merged;
-}
-
-/** The runs from `offset` on. */
-export function epochsFrom(epochs: readonly EpochRun[], offset: number): EpochRun[] {
-  const { epoch = -1 } = epochs.findLast(({ from }) => from <= offset) ?? {};
-  return [{ from: offset, epoch }, ...epochs.filter(({ from }) => from > offset)];
 }

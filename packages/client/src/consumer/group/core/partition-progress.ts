@@ -1,5 +1,12 @@
-import { type EpochRun, type FinishedRanges, gammaBits, type OffsetRange } from '../../../records/finished-ranges.ts';
-import { type BatchIdentity, epochsFrom, InheritedRanges, mergeRanges } from './inherited-ranges.ts';
+import {
+  type EpochRun,
+  epochsFrom,
+  type FinishedRanges,
+  gammaBits,
+  mergeRanges,
+  type OffsetRange,
+} from '../../../records/finished-ranges.ts';
+import { type BatchIdentity, InheritedRanges } from './inherited-ranges.ts';
 
 /** The position at which a group resumes in a partition. */
 export interface ProgressPosition {
@@ -189,6 +196,12 @@ export class PartitionProgress {
     step.from = offset;
     this.#measure(step);
     this.#noteAhead(step);
+  }
+
+  /** Finishes all records before `offset` that have begun. */
+  finishAllBefore(offset: number): void {
+    while (this.#first !== undefined && this.#first.offset <= offset) this.finish(this.#first);
+    if (this.#first !== undefined) this.finishBefore(this.#first, offset);
   }
 
   /**
