@@ -1,12 +1,15 @@
 import type { BudgetRefusal } from '@streambus/handlers';
 import { maxRecordErrors } from '@streambus/handlers';
 import { createRecordCursor, headersOf, jobHeaders, maxRejectedRecords, queueSettings } from '@streambus/kafka';
-import { jobFeaturesFromLevel } from '@streambus/metadata';
+import { jobControlFromLevel, jobFeaturesFromLevel } from '@streambus/metadata';
 import type { Partition, RecordError, RefusedBatch } from '@streambus/replication';
 import { type Clock, createTurns } from '@streambus/runtime';
 import type { QueueSettings } from './delivery/queue-settings.ts';
 import { type JobOptions, readJobOptions } from './log/job-options.ts';
+import { fingerprintOf } from './table/add-index.ts';
+import { isIdTaken, isRepeatedAdd } from './table/duplicates.ts';
 import { memoryOf } from './table/job-memory.ts';
+import { rowStates } from './table/job-rows.ts';
 import type { JobTable } from './table/job-table.ts';
 
 const recordsPerClockRead = 256;
@@ -24,13 +27,28 @@ export function maxJobBytesOf({ settings }: Partition): number {
   return Math.max(alwaysAllowedJobBytes, settings.maxMessageBytes);
 }
 
+interface JobRules {
+  readonly maxJobBytes: number;
+  /** The metadata level. */
+  readonly level: number;
+  readonly isSchedule?: boolean;
+}
+
+function findUnsupported({ features, addId }: JobOptions, { level, isSchedule }: JobRules): string | undefined {
+  if (features !== undefined && level < jobFeaturesFromLevel) return needsUpgrade;
+  if ((features?.keepsId || features?.series) && level < jobControlFromLevel)
+    return `the headers ${jobHeaders.keepId} and ${jobHeaders.serial} need metadata level ${jobControlFromLevel}; finish the upgrade of the cluster first`;
+  return isSchedule && addId ? `the header ${jobHeaders.addId} names one add, so a schedule cannot have it` : undefined;
+}
+
 /** Validates the sizes and headers of a producer's records. @param section - without compression @throws KafkaError */
 export async function checkJobs(
   section: Uint8Array,
   { maxDelayMs, rateLimit: { partitionCount } }: QueueSettings,
-  { maxJobBytes, hasJobFeatures }: { readonly maxJobBytes: number; readonly hasJobFeatures: boolean },
+  rules: JobRules,
   clock: Clock,
 ): Promise<RefusedBatch | { readonly kind: 'valid'; readonly hasIds: boolean; readonly hasKeys: boolean }> {
+  const { maxJobBytes } = rules;
   const nowMs = clock.wallTimeMs();
   const turns = createTurns(clock, undefined, recordsPerClockRead);
   const recordErrors: RecordError[] = [];
@@ -49,11 +67,11 @@ export async function checkJobs(
       continue;
     }
     if (turns.isOver()) await turns.next();
-    const { id, dueMs, features, problem } = readJobOptions(headersOf(section, cursor), nowMs);
-    hasIds ||= id !== undefined;
+    const options = readJobOptions(headersOf(section, cursor), nowMs);
+    const { id, addId, dueMs, features, problem = findUnsupported(options, rules) } = options;
+    hasIds ||= (id ?? addId) !== undefined;
     hasKeys ||= features?.key !== undefined;
     if (problem !== undefined) recordErrors.push({ index, message: problem });
-    else if (features !== undefined && !hasJobFeatures) recordErrors.push({ index, message: needsUpgrade });
     else if (features?.key !== undefined && partitionCount > 1) {
       const message = `the header ${jobHeaders.key} needs a queue with one partition; this one has ${partitionCount}`;
       recordErrors.push({ index, message });
@@ -72,6 +90,7 @@ export async function checkJobs(
 }
 
 interface Limits extends Pick<QueueSettings, 'maxJobs' | 'maxBytes'> {
+  readonly dropsRepeats: boolean;
   /** How many more jobs the broker can hold. */
   readonly brokerRoom: number;
   /** The broker's memory for jobs. */
@@ -109,22 +128,34 @@ export async function checkCapacity(
     if (turns.isOver()) await turns.next();
     const sizeBytes = cursor.end - cursor.start;
     if (sizeBytes > limits.maxBytes && limits.maxBytes > 0) return neverFits(name, index, sizeBytes, limits);
-    const { jobs, bytes } = growthBy(readJobOptions(headersOf(section, cursor), 0), sizeBytes, table);
+    const options = readJobOptions(headersOf(section, cursor), 0);
+    if (isDuplicate(options, table, limits, clock.wallTimeMs())) continue;
+    const { jobs, bytes } = growthBy(options, sizeBytes, table);
     if (hasCapacity(table, jobs && added.jobs + jobs, bytes && added.bytes + bytes, limits)) {
       added.jobs += jobs;
       added.bytes += bytes;
     } else {
-      reason ??= explainFull(name, table, added, jobs > 0, limits);
+      reason ??= withKeptIds(explainFull(name, table, added, jobs > 0, limits), table);
       recordErrors.push({ index, message: 'the queue is full' });
     }
   }
   return reason === undefined ? added.jobs : { kind: 'refused', code: 'POLICY_VIOLATION', ...reason, recordErrors };
 }
 
-function growthBy({ id, replaces }: JobOptions, sizeBytes: number, table: JobTable): { jobs: number; bytes: number } {
-  const [holder] = id === undefined ? [] : table.unfinishedWith(id);
+function isDuplicate(
+  { id, addId, replaces }: JobOptions,
+  table: JobTable,
+  { dropsRepeats }: Limits,
+  nowMs: number,
+): boolean {
+  if (addId && dropsRepeats && isRepeatedAdd(table, fingerprintOf(addId), replaces ? id : undefined)) return true;
+  return id !== undefined && !replaces && isIdTaken(table, id, nowMs);
+}
+
+function growthBy({ id }: JobOptions, sizeBytes: number, table: JobTable): { jobs: number; bytes: number } {
+  const holder = id && (table.unfinishedWith(id)[0] ?? table.ids.completedWith(id).find((row) => table.keepsId(row)));
   if (holder === undefined) return { jobs: 1, bytes: sizeBytes };
-  return { jobs: 0, bytes: replaces ? Math.max(0, sizeBytes - table.get(holder, 'sizeBytes')) : 0 };
+  return { jobs: 0, bytes: Math.max(0, sizeBytes - table.get(holder, 'sizeBytes')) };
 }
 
 type Reason = Pick<RefusedBatch, 'message'> | Pick<BudgetRefusal, 'message' | 'largestTopic'>;
@@ -143,6 +174,15 @@ function explainFull(
     return { message, largestTopic: largestQueue() };
   }
   return describeFull(name, `${table.bytes + added.bytes} bytes of`, queueSettings.maxBytes, maxBytes);
+}
+
+function withKeptIds(reason: Reason, table: JobTable): Reason {
+  const count = table.count(rowStates.completed) - table.evictableJobs;
+  if (count === 0) return reason;
+  return {
+    ...reason,
+    message: `${reason.message}. That includes ${count} completed jobs with keepId, which are never evicted`,
+  };
 }
 
 function describeFull(name: string, amount: string, setting: string, limit: number): Reason {

@@ -1,7 +1,6 @@
 import type { CompletedLimits } from './delivery/queue-settings.ts';
 import type { QueueLog } from './log/queue-log.ts';
 import { changeTypes } from './log/state-batch.ts';
-import { rowStates } from './table/job-rows.ts';
 import type { JobTable } from './table/job-table.ts';
 import type { RowHeap } from './table/row-heap.ts';
 
@@ -14,19 +13,19 @@ export function expireFailedJobs(log: QueueLog, untilMs: number): Promise<void> 
 }
 
 /** Deletes the completed jobs whose `keepMs` has ended. @throws PartitionError */
-export function expireCompletedJobs(log: QueueLog, nowMs: number): Promise<void> {
-  const { completed } = log.state.table;
-  return deleteFirst(log, completed, () => completed.firstTimeMs <= nowMs);
+export async function expireCompletedJobs(log: QueueLog, nowMs: number): Promise<void> {
+  const { completed, keptIds } = log.state.table;
+  for (const heap of [completed, keptIds]) await deleteFirst(log, heap, () => heap.firstTimeMs <= nowMs);
 }
 
 export function exceedsLimits(table: JobTable, { jobs, bytes }: CompletedLimits): boolean {
-  return table.count(rowStates.completed) > jobs || table.completedBytes > bytes;
+  return table.evictableJobs > jobs || table.completedBytes > bytes;
 }
 
 /** Deletes the completed jobs nearest their expiry until the others fit. @returns their number @throws PartitionError */
 export async function evictCompletedJobs(log: QueueLog, limits: CompletedLimits): Promise<number> {
   const { table } = log.state;
-  const excessJobs = table.count(rowStates.completed) - limits.jobs;
+  const excessJobs = table.evictableJobs - limits.jobs;
   let excessBytes = table.completedBytes - limits.bytes;
   let count = 0;
   await deleteFirst(log, table.completed, (row) => {

@@ -1,28 +1,29 @@
-import {
-  type ErrorName,
-  type manageQueue,
-  parseJobRef,
-  type QueueAction,
-  type RequestOf,
-  type StoredJobState,
-} from '@streambus/kafka';
+import { allJobStates, type ErrorName, parseJobRef } from '@streambus/kafka';
+import { jobControlFromLevel } from '@streambus/metadata';
 import { PartitionError } from '@streambus/replication';
+import { cancelled } from './delivery/outcomes.ts';
 import { adderOf } from './log/adders.ts';
 import type { JobChange } from './log/queue-log.ts';
 import { changeTypes } from './log/state-batch.ts';
+import { countJobs, pageJobs } from './page-jobs.ts';
 import type { LoadedQueue } from './queue.ts';
 import { readJobs } from './read-jobs.ts';
 import { searchJobs } from './search-jobs.ts';
+import {
+  firstRows,
+  type JobAction,
+  type JobRequest,
+  namedRows,
+  namesOneJob,
+  rowsToGet,
+  type SelectedRows,
+} from './select-jobs.ts';
 import { describeQueue, type QueueResult, showHolds, showJobs, showKeys } from './show-jobs.ts';
-import { type RowState, rowFlags, rowStates } from './table/job-rows.ts';
+import { isIdOfCompleted } from './table/duplicates.ts';
+import { type RowState, rowFlags, rowStates, type ShownState } from './table/job-rows.ts';
 import type { JobTable } from './table/job-table.ts';
 
-interface Request extends RequestOf<typeof manageQueue> {
-  /** False for the versions whose clients do not know that state. */
-  readonly showsCompleted: boolean;
-}
-
-type ChangeAction = Exclude<QueueAction, 'describe' | 'sync' | 'list' | 'get' | 'search' | 'keys' | 'holds'>;
+type ChangeAction = 'cancel' | 'promote' | 'retry' | 'delete';
 
 const maxListedJobs = 1000;
 const maxChangedJobs = 2000;
@@ -35,6 +36,23 @@ const changeable: Readonly<Record<ChangeAction, readonly RowState[]>> = {
   delete: [rowStates.failed, rowStates.completed],
 };
 
+/** A filter that its action would ignore is refused, because the client would get or change too many jobs. */
+export function findRequestProblem(action: JobAction, request: JobRequest, level: number): string | undefined {
+  const { key, addId = null, states = 0, skip = 0, endedBeforeMs = Number.MAX_SAFE_INTEGER } = request;
+  if (action === 'abort' && level < jobControlFromLevel)
+    return `aborting a job needs metadata level ${jobControlFromLevel}; finish the upgrade of the cluster first`;
+  if (states < 0 || states >= 1 << allJobStates.length) return `states is ${states}, which includes an unknown state`;
+  const isChange = action === 'abort' || action in changeable;
+  const unsupported = Object.entries({
+    key: key && !isChange && action !== 'page' && action !== 'count',
+    addId: addId !== null && !isChange && action !== 'get',
+    states: states !== 0 && !isChange && action !== 'page',
+    endedBeforeMs: endedBeforeMs !== Number.MAX_SAFE_INTEGER && action !== 'delete',
+    skip: skip !== 0 && action !== 'page',
+  }).find(([, isUnsupported]) => isUnsupported);
+  return unsupported && `the action ${action} does not support ${unsupported[0]}`;
+}
+
 /**
  * Executes an authorized request on a queue that has applied its log.
  *
@@ -43,9 +61,9 @@ const changeable: Readonly<Record<ChangeAction, readonly RowState[]>> = {
  */
 export function executeRequest(
   queue: LoadedQueue,
-  action: QueueAction,
-  state: StoredJobState,
-  request: Request,
+  action: JobAction,
+  state: ShownState,
+  request: JobRequest,
   writeOnly?: string,
 ): QueueResult | ErrorName | Promise<QueueResult | ErrorName> {
   if (writeOnly !== undefined && !mayBeOwn(queue, request, writeOnly)) return 'TOPIC_AUTHORIZATION_FAILED';
@@ -54,7 +72,7 @@ export function executeRequest(
     case 'sync':
       return describeQueue(queue);
     case 'get':
-      return show(queue, rowsToGet(queue, request));
+      return show(queue, rowsToGet(queue, request), request);
     case 'list':
       return list(queue, state, request);
     case 'search':
@@ -63,31 +81,41 @@ export function executeRequest(
       return showKeys(queue, pageSize(request.limit));
     case 'holds':
       return showHolds(queue, pageSize(request.limit));
+    case 'page':
+      return pageJobs(queue, request, pageSize(request.limit));
+    case 'count':
+      return countJobs(queue, request);
+    case 'watch':
+      return queue.aborts.next(request.aborted ?? []).then((aborted) => ({ aborted }));
+    case 'abort':
+      return abort(queue, rowsToChange(queue, state, request));
+    case 'retry':
+      // A cancelled job leaves the earlier failure of its id current.
+      return change(queue, action, state, { ...request, showsCancelled: false });
     default:
       return change(queue, action, state, request);
   }
 }
 
 /** A finished job has no adder any more. A request for it changes nothing, and its own adder expects "not found". */
-function mayBeOwn({ log: { state } }: LoadedQueue, { id, partition }: Request, principal: string): boolean {
+function mayBeOwn({ log: { state } }: LoadedQueue, { id, partition }: JobRequest, principal: string): boolean {
   const ref = parseJobRef(id ?? '');
   if (ref?.partition !== partition || !state.mayHaveHadJob(ref.offset)) return false;
   const row = state.table.addedAt(ref.offset);
   return row === undefined || state.table.get(row, 'adder') === adderOf(principal);
 }
 
-async function list(queue: LoadedQueue, state: StoredJobState, { fromOffset, limit }: Request): Promise<QueueResult> {
+async function list(queue: LoadedQueue, state: ShownState, request: JobRequest): Promise<QueueResult> {
   const { table } = queue.log.state;
-  const most = pageSize(limit);
-  const rows = firstRows(table, state, fromOffset, most + 1);
+  const { rows, nextOffset } = firstRows(table, state, request, pageSize(request.limit));
   const offsets = rows.map((row) => table.offsetOf(row));
-  const { jobs = [] } = await show(queue, rows.slice(0, most));
-  return { jobs, nextOffset: offsets[jobs.length] ?? -1 };
+  const { jobs = [] } = await show(queue, rows, request);
+  return { jobs, nextOffset: offsets[jobs.length] ?? nextOffset };
 }
 
-async function search(queue: LoadedQueue, state: StoredJobState, request: Request): Promise<QueueResult> {
+async function search(queue: LoadedQueue, state: ShownState, request: JobRequest): Promise<QueueResult> {
   const { beforeMs, fromOffset, text, limit } = request;
-  const searched = state === 'completed' || state === 'delayed' ? rowStates[state] : rowStates.failed;
+  const searched = state === 'waiting' || state === 'active' ? 'failed' : state;
   const { jobs, last } = await searchJobs(
     queue,
     searched,
@@ -95,35 +123,88 @@ async function search(queue: LoadedQueue, state: StoredJobState, request: Reques
     text,
     pageSize(limit),
   );
-  return { ...showJobs(queue, jobs), nextOffset: last?.origin ?? -1, nextMs: last?.timeMs ?? 0 };
+  return {
+    ...showJobs(queue, jobs, request.showsCancelled),
+    nextOffset: last?.origin ?? -1,
+    nextMs: last?.timeMs ?? 0,
+  };
 }
 
 function pageSize(limit: number): number {
   return Math.min(Math.max(1, limit), maxListedJobs);
 }
 
-async function show(queue: LoadedQueue, rows: readonly number[]): Promise<QueueResult> {
-  return showJobs(queue, await readJobs(queue.log, rows));
+async function show(queue: LoadedQueue, rows: readonly number[], request: JobRequest): Promise<QueueResult> {
+  return showJobs(queue, await readJobs(queue.log, rows), request.showsCancelled);
+}
+
+function rowsToChange(queue: LoadedQueue, state: ShownState, request: JobRequest): SelectedRows {
+  if (namesOneJob(request)) return { rows: namedRows(queue, request), nextOffset: -1 };
+  return firstRows(queue.log.state.table, state, request, maxChangedJobs);
+}
+
+/** Some job of a busy key always has a change in flight, so only those jobs wait for the next write. */
+async function abort(queue: LoadedQueue, { rows, nextOffset }: SelectedRows): Promise<QueueResult | ErrorName> {
+  const { table } = queue.log.state;
+  const counts = { changed: 0, skipped: 0 };
+  let remaining = rows;
+  do {
+    const busyOrigins: number[] = [];
+    const timeMs = queue.clock.wallTimeMs();
+    for (const row of remaining) {
+      const state = table.rows.shownStateOf(row);
+      if (state === 'completed' || state === 'failed') continue;
+      if (state === 'cancelled') counts.skipped++;
+      else if (tryAbort(queue, row, timeMs)) counts.changed++;
+      else busyOrigins.push(table.originOf(row));
+    }
+    const error = await commit(queue, counts.changed);
+    if (error !== undefined) return error;
+    remaining = busyOrigins.flatMap((origin) => table.addedAt(origin) ?? []);
+  } while (remaining.length > 0);
+  return { ...counts, nextOffset };
+}
+
+/** @returns false if another change of the job is being written */
+function tryAbort({ log, dispatcher }: LoadedQueue, row: number, timeMs: number): boolean {
+  const { table } = log.state;
+  if (table.rows.stateOf(row) === rowStates.active) return dispatcher.abort(table.offsetOf(row), timeMs);
+  if (table.has(row, rowFlags.reserved)) return false;
+  table.reserve(row);
+  log.change(table.offsetOf(row), { ...cancelled, timeMs });
+  return true;
+}
+
+async function commit({ log }: LoadedQueue, changed: number): Promise<ErrorName | undefined> {
+  // Without a change, the write proves that no later leader has accepted the job.
+  log.checkpoint();
+  try {
+    await log.whenWritten();
+    return undefined;
+  } catch (thrown) {
+    // The next leader may have the change. Clients take NOT_LEADER_OR_FOLLOWER to mean that nothing has happened.
+    if (thrown instanceof PartitionError && changed > 0) return 'NOT_ENOUGH_REPLICAS_AFTER_APPEND';
+    throw thrown;
+  }
 }
 
 async function change(
   queue: LoadedQueue,
   action: ChangeAction,
-  state: StoredJobState,
-  request: Request,
+  state: ShownState,
+  request: JobRequest,
 ): Promise<QueueResult | ErrorName> {
   const { log } = queue;
   const { table } = log.state;
-  const { id, fromOffset } = request;
-  const found = id === null ? firstRows(table, state, fromOffset, maxChangedJobs + 1) : rowsWith(queue, id, request);
-  const next = found[maxChangedJobs];
-  const rows = found.slice(0, maxChangedJobs).filter((row) => changeable[action].includes(table.rows.stateOf(row)));
+  const { rows: found, nextOffset } = rowsToChange(queue, state, request);
+  const rows = found.filter(
+    (row) => changeable[action].includes(table.rows.stateOf(row)) || (action === 'delete' && table.aborted.has(row)),
+  );
   if ([...rows, ...displacedBy(table, action, rows)].some((row) => table.has(row, rowFlags.reserved))) {
     await log.whenWritten();
     return change(queue, action, state, request);
   }
-  const nextOffset = next === undefined ? -1 : table.offsetOf(next);
-  const named = action === 'retry' && id === null ? rows.filter((row) => isCurrentFailure(table, row)) : rows;
+  const named = action === 'retry' && !namesOneJob(request) ? rows.filter((row) => isCurrentFailure(table, row)) : rows;
   const allowed = withoutConflicts(queue, action, named);
   const outdated = request.isExact ? allowed.find((row) => table.has(row, rowFlags.superseded)) : undefined;
   if (outdated !== undefined) return { changed: 0, skipped: 0, supersededOrigin: table.originOf(outdated) };
@@ -136,18 +217,12 @@ async function change(
   };
   for (const row of allowed) write(row, jobChange);
   for (const row of displacedBy(table, action, allowed)) write(row, { type: changeTypes.finished });
-  // Without a change, the write proves that no later leader has accepted the job.
-  log.checkpoint();
   try {
-    await log.whenWritten();
-  } catch (thrown) {
-    // The next leader may have the change. Clients take NOT_LEADER_OR_FOLLOWER to mean that nothing has happened.
-    if (thrown instanceof PartitionError && allowed.length > 0) return 'NOT_ENOUGH_REPLICAS_AFTER_APPEND';
-    throw thrown;
+    const error = await commit(queue, allowed.length);
+    return error ?? { changed: allowed.length, skipped: rows.length - allowed.length, nextOffset };
   } finally {
     for (const each of retriedIds) queue.retriedIds.delete(each);
   }
-  return { changed: allowed.length, skipped: rows.length - allowed.length, nextOffset };
 }
 
 function changeOf(action: ChangeAction, nowMs: number): JobChange {
@@ -171,65 +246,16 @@ function isCurrentFailure(table: JobTable, row: number): boolean {
   return id.length === 0 || (table.ids.failedWith(id) === row && !table.has(row, rowFlags.superseded));
 }
 
-/** Leaves out rows whose id is taken, by an unfinished job or another retry. */
-function withFreeIds({ log, retriedIds }: LoadedQueue, rows: readonly number[]): number[] {
+/** Leaves out rows whose id is taken, by an unfinished job, another retry or a completed job that keeps it. */
+function withFreeIds({ log, retriedIds, clock }: LoadedQueue, rows: readonly number[]): number[] {
   const { table } = log.state;
   return rows.filter((row) => {
     const id = table.idOf(row);
+    if (table.hasKeptIds && isIdOfCompleted(table, id, clock.wallTimeMs())) return false;
     return id.length === 0 || !(retriedIds.has(idTextOf(table, row)) || table.unfinishedWith(id).length > 0);
   });
 }
 
 function idTextOf(table: JobTable, row: number): string {
   return Buffer.from(table.idOf(row)).toString('latin1');
-}
-
-function firstRows(table: JobTable, state: StoredJobState, fromOffset: number, count: number): number[] {
-  const rows: number[] = [];
-  for (const row of table.rows.from(fromOffset, rowStates[state])) if (rows.push(row) === count) break;
-  return rows;
-}
-
-/** The job that `get` shows. A worker asks by offset, because it does not know where a moved job was added. */
-function rowsToGet(queue: LoadedQueue, request: Request): number[] {
-  const { table } = queue.log.state;
-  const { id, fromOffset } = request;
-  if (id === null) return visibleRows(queue, request, [table.rows.at(fromOffset)]);
-  const rows = rowsWith(queue, id, request).slice(0, 1);
-  return parseJobRef(id) === undefined ? rows.filter((row) => !table.has(row, rowFlags.superseded)) : rows;
-}
-
-/**
- * The jobs with an id or a ref. An id names its completed job alone, unless it has unfinished ones. Otherwise it names
- * those, and after them the one that failed last.
- */
-function rowsWith(queue: LoadedQueue, id: string, request: Request): number[] {
-  const { table } = queue.log.state;
-  const ref = parseJobRef(id);
-  if (ref !== undefined) {
-    const rows = ref.partition === request.partition ? visibleRows(queue, request, [table.addedAt(ref.offset)]) : [];
-    // Positions can be guessed, which would defeat random ids.
-    return request.isExact ? rows.filter((row) => table.idOf(row).length === 0) : rows;
-  }
-  const bytes = Buffer.from(id);
-  // A transaction adds its jobs when it commits, so a replacement can have a lower offset than the job that it replaces.
-  const newestFirst = (rows: readonly number[]): number[] =>
-    visibleRows(queue, request, rows).sort(
-      (one, other) => +table.isReplaced(one) - +table.isReplaced(other) || table.originOf(other) - table.originOf(one),
-    );
-  const unfinished = newestFirst(table.unfinishedWith(bytes));
-  const [completed] = newestFirst(table.ids.completedWith(bytes));
-  if (unfinished.length === 0 && completed !== undefined) return [completed];
-  return [...unfinished, ...visibleRows(queue, request, [table.ids.failedWith(bytes)])];
-}
-
-/** An expired job is hidden before its deletion is written. */
-function visibleRows({ log, clock }: LoadedQueue, request: Request, rows: readonly (number | undefined)[]): number[] {
-  const { table } = log.state;
-  return rows.filter((row): row is number => {
-    if (row === undefined) return false;
-    const state = table.rows.stateOf(row);
-    if (state !== rowStates.completed) return state !== rowStates.uncommitted;
-    return request.showsCompleted && table.expiryOf(row) > clock.wallTimeMs();
-  });
 }

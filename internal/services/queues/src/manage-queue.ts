@@ -1,11 +1,13 @@
 import {
+  allJobStates,
+  allQueueActions,
   type ErrorName,
   errorCode,
   jobStates,
   manageQueue,
   parseJobRef,
-  type QueueAction,
   queueActions,
+  type RequestOf,
   type ResponseInputOf,
   storedJobStates,
 } from '@streambus/kafka';
@@ -13,6 +15,7 @@ import { isQueue } from '@streambus/metadata';
 import { lookupError } from '@streambus/partitions';
 import { defineApi, type ServiceApi } from '@streambus/service';
 import type { QueueService } from './queue-service.ts';
+import type { JobAction } from './select-jobs.ts';
 
 /** A producer can replace a job anyway, so Write suffices to cancel one by its id. Only Delete removes many, or failed and completed ones. */
 const operations = {
@@ -23,14 +26,30 @@ const operations = {
   search: 'read',
   keys: 'read',
   holds: 'read',
+  page: 'read',
+  count: 'describe',
+  watch: 'read',
   cancel: 'write',
+  abort: 'write',
   retry: 'write',
   promote: 'write',
   delete: 'delete',
 } as const;
 
-function isChange(action: QueueAction): boolean {
+const statesByVersion = [jobStates, jobStates, storedJobStates];
+
+function isChange(action: JobAction): boolean {
   return operations[action] === 'write' || operations[action] === 'delete';
+}
+
+function isCancellation(action: JobAction): boolean {
+  return action === 'cancel' || action === 'abort';
+}
+
+/** Keys are data, so Describe does not reveal whether one has jobs. */
+function operationOf(action: JobAction, { id, key }: RequestOf<typeof manageQueue>): (typeof operations)[JobAction] {
+  if (isCancellation(action) && id === null) return 'delete';
+  return action === 'count' && key ? 'read' : operations[action];
 }
 
 /** Counts, lists and changes the jobs of a queue. */
@@ -41,22 +60,30 @@ export const manageQueueApi: ServiceApi<QueueService> = defineApi({
   permissions: ['describe topic', 'read topic', 'write topic', 'delete topic'],
   audit: {
     action: 'manage jobs',
-    changesOf({ action: code, topic, id, state }, { errorCode, errorMessage }) {
-      const action = queueActions[code];
+    changesOf(
+      { action: code, topic, id, addId, state, states, key, endedBeforeMs = Number.MAX_SAFE_INTEGER },
+      { errorCode, errorMessage },
+    ) {
+      const action = allQueueActions[code];
       // Applications cancel single jobs as routinely as they add them.
-      if (action === undefined || !isChange(action) || (action === 'cancel' && id !== null)) return [];
-      return [{ fields: { action, topic, jobs: id ?? `all ${storedJobStates[state]}` }, errorCode, errorMessage }];
+      if (action === undefined || !isChange(action) || (isCancellation(action) && id !== null)) return [];
+      const names = allJobStates.filter((_, index) => (states ? states & (1 << index) : index === state));
+      const filters = {
+        ...(key && { key: Buffer.from(key).toString() }),
+        ...(endedBeforeMs < Number.MAX_SAFE_INTEGER && { endedBeforeMs }),
+      };
+      return [{ fields: { action, topic, jobs: id ?? addId ?? `all ${names}`, ...filters }, errorCode, errorMessage }];
     },
   },
   async handle(request, { allows, client, context, load }) {
     const { topic: name, partition: index, id } = request;
-    const action = queueActions[request.action];
+    const showsCancelled = client.apiVersion >= 3;
+    const action = (showsCancelled ? allQueueActions : queueActions)[request.action];
     const showsCompleted = client.apiVersion >= 2;
-    const state = (showsCompleted ? storedJobStates : jobStates)[request.state];
+    const state = (statesByVersion[client.apiVersion] ?? allJobStates)[request.state];
     if (action === undefined) return refused('INVALID_REQUEST', `there is no action ${request.action}`);
     if (state === undefined) return refused('INVALID_REQUEST', `there is no state ${request.state}`);
-    if (!allows(action === 'cancel' && id === null ? 'delete' : operations[action], 'topic', name))
-      return refused('TOPIC_AUTHORIZATION_FAILED');
+    if (!allows(operationOf(action, request), 'topic', name)) return refused('TOPIC_AUTHORIZATION_FAILED');
     // Positions can be guessed, so a producer could otherwise reach the jobs of all others.
     const isById = id !== null && parseJobRef(id) === undefined;
     const isOnlyOwn =
@@ -72,11 +99,17 @@ export const manageQueueApi: ServiceApi<QueueService> = defineApi({
     if (mirroredBy !== undefined && isChange(action))
       return refused('POLICY_VIOLATION', `${name} is read-only while the mirror ${mirroredBy} copies it`);
     const writeOnly = isOnlyOwn ? `${client.principal.type}:${client.principal.name}` : undefined;
-    const result = await (await load()).execute(partition, action, state, { ...request, showsCompleted }, writeOnly);
+    const result = await (await load()).execute(
+      partition,
+      action,
+      state,
+      { ...request, showsCompleted, showsCancelled },
+      writeOnly,
+    );
     if (result === 'TOPIC_AUTHORIZATION_FAILED') return lacksRead(action, name, id);
     if (typeof result === 'string') return refused(result);
     // A successor may have the job. The jobs that are here stay readable, because the majority may be lost instead.
-    const isAbsent = action === 'get' && id !== null && result.jobs?.length === 0;
+    const isAbsent = action === 'get' && (id !== null || request.addId) && result.jobs?.length === 0;
     if (isAbsent && context.isolation?.isUnconfirmed && topic.partitions[index]?.replicas.length !== 1)
       return refused(
         'NOT_LEADER_OR_FOLLOWER',
@@ -86,7 +119,7 @@ export const manageQueueApi: ServiceApi<QueueService> = defineApi({
   },
 });
 
-function lacksRead(action: QueueAction, queue: string, id: string | null): ResponseInputOf<typeof manageQueue> {
+function lacksRead(action: JobAction, queue: string, id: string | null): ResponseInputOf<typeof manageQueue> {
   const message = `Write permission on ${queue} covers the jobs that the user has added, and others by the id that they were added with; to ${action} ${id ?? 'all jobs'}, Read is needed too`;
   return refused('TOPIC_AUTHORIZATION_FAILED', message);
 }

@@ -118,14 +118,31 @@ function isUnchanged(table: JobTable, { facts }: ReadJob): boolean {
 }
 
 function toMoved({ facts, record, ...outcome }: ReadJob): MovedJob {
-  const { state, origin, attempts, timeMs, crashes, adder, isSuperseded, holds } = facts;
+  const { state, origin, attempts, timeMs, crashes, adder, isSuperseded, isCancelled, keepsId, commitOffset, holds } =
+    facts;
   const { offset: fromOffset, timestamp: addedMs, key, value, headers } = record;
   const states = {
     isFailed: state === rowStates.failed,
     isCompleted: state === rowStates.completed,
     isWaiting: state === rowStates.waiting,
     isSuperseded,
+    isCancelled,
+    keepsId,
   };
   const counts = { attempts, crashes, hasCrashed: crashes > 0 };
-  return { fromOffset, origin, ...states, ...counts, ...outcome, holds, timeMs, adder, addedMs, key, value, headers };
+  return {
+    fromOffset,
+    origin,
+    commitOffset,
+    ...states,
+    ...counts,
+    ...outcome,
+    holds,
+    timeMs,
+    adder,
+    addedMs,
+    key,
+    value,
+    headers,
+  };
 }

@@ -1,6 +1,19 @@
 import type { Replacement, SharedPartition } from '@streambus/handlers';
-import { batchHeaderBytes, createRecordProcessor, type ErrorName, type RecordProcessor } from '@streambus/kafka';
-import { isQueue, jobFeaturesFromLevel, type MetadataDelta, metadataLevel, type Topic } from '@streambus/metadata';
+import {
+  batchHeaderBytes,
+  createRecordProcessor,
+  type ErrorName,
+  errorCode,
+  type RecordProcessor,
+} from '@streambus/kafka';
+import {
+  isQueue,
+  jobControlFromLevel,
+  jobFeaturesFromLevel,
+  type MetadataDelta,
+  metadataLevel,
+  type Topic,
+} from '@streambus/metadata';
 import type { CheckedBatch, Partition, RefusedBatch } from '@streambus/replication';
 import { defer, fallbackTo } from '@streambus/runtime';
 import { findLargestUser, type ServiceContext, withDecompressed } from '@streambus/service';
@@ -9,7 +22,7 @@ import { checkCapacity, checkJobs, hasCapacity, maxJobBytesOf } from './check-jo
 import { DeletedQueues } from './deleted-queues.ts';
 import { CacheBudget } from './delivery/cache-budget.ts';
 import { type QueueSettings, readQueueSettings } from './delivery/queue-settings.ts';
-import { executeRequest } from './job-requests.ts';
+import { executeRequest, findRequestProblem } from './job-requests.ts';
 import { adderOf } from './log/adders.ts';
 import type { JobChange } from './log/queue-log.ts';
 import { changeTypes, isCompletion } from './log/state-batch.ts';
@@ -119,7 +132,7 @@ export class QueueService {
     section: Uint8Array,
     writeOnly: string | undefined,
   ): Promise<RefusedBatch | Replacement> {
-    const rules = { maxJobBytes: maxJobBytesOf(partition), hasJobFeatures: this.#hasJobFeatures };
+    const rules = { maxJobBytes: maxJobBytesOf(partition), level: this.#level };
     const checked = await checkJobs(section, queue.settings, rules, this.#context.clock);
     if (checked.kind === 'refused') return checked;
     const { table } = log.state;
@@ -169,14 +182,14 @@ export class QueueService {
     const { store, clock } = this.#context;
     const topic = store.state.topics.get(name);
     if (topic === undefined) return undefined;
-    const rules = { maxJobBytes: Number.POSITIVE_INFINITY, hasJobFeatures: this.#hasJobFeatures };
+    const rules = { maxJobBytes: Number.POSITIVE_INFINITY, level: this.#level, isSchedule: true };
     const settings = readQueueSettings(store.state, topic);
     const checked = await checkJobs(batch.subarray(batchHeaderBytes), settings, rules, clock);
     return checked.kind === 'refused' ? checked : undefined;
   }
 
-  get #hasJobFeatures(): boolean {
-    return metadataLevel(this.#context.store.state) >= jobFeaturesFromLevel;
+  get #level(): number {
+    return metadataLevel(this.#context.store.state);
   }
 
   /** Refuses a broker's batch while the queue is full. Room for one job suffices, or a large batch might never fit. */
@@ -205,6 +218,7 @@ export class QueueService {
     return {
       maxJobs,
       maxBytes,
+      dropsRepeats: this.#level >= jobControlFromLevel,
       brokerRoom: this.#memory.room(hasIds, hasKeys, this.#bytesOf(queue)),
       brokerBytes: this.#memory.maxBytes,
       largestQueue: () => findLargestUser(this.#bytesByQueue)?.name,
@@ -234,6 +248,8 @@ export class QueueService {
     const queue = this.#queueOf(partition);
     if (queue === undefined) return 'NOT_LEADER_OR_FOLLOWER';
     const run = async (loaded: LoadedQueue): Promise<QueueResult | ErrorName> => {
+      const problem = findRequestProblem(request[0], request[2], this.#level);
+      if (problem !== undefined) return { errorCode: errorCode('INVALID_REQUEST'), errorMessage: problem };
       await loaded.log.whenApplied(partition.highWatermark);
       loaded.dispatcher.refresh();
       return executeRequest(loaded, ...request);
@@ -260,7 +276,7 @@ export class QueueService {
       all.set(name, figures);
       for (const state of ['waiting', 'active', 'delayed', 'failed'] as const)
         figures.counts[state] += table.count(rowStates[state]);
-      figures.kept += table.count(rowStates.completed);
+      figures.kept += table.countShown('completed');
       figures.held += countHeldJobs(table);
       figures.waitingKeys += table.order.waitingKeys;
       figures.oldestWaitingMs = Math.max(figures.oldestWaitingMs, loaded.oldestWaitingMs());
@@ -310,7 +326,8 @@ export class QueueService {
       cacheBudget: this.cacheBudget,
       groupSettings: () => groupSettings(topic.name).share,
       confirmSettings: (signal) => this.#confirmSettings(topic, signal),
-      hasJobFeatures: () => this.#hasJobFeatures,
+      hasJobFeatures: () => this.#level >= jobFeaturesFromLevel,
+      hasJobControl: () => this.#level >= jobControlFromLevel,
       onOutcome: (change) => count(outcomes, change),
       onEvicted: (jobs) => this.#noteEvicted(topic.name, jobs),
     });

@@ -3,6 +3,7 @@ import { type ErrorName, jobRef, KafkaError, type RecordProcessor } from '@strea
 import { partitionErrorName } from '@streambus/partitions';
 import { type Partition, PartitionError } from '@streambus/replication';
 import { type Clock, fallbackTo, type Logger, type Random, reportIfProgrammingError } from '@streambus/runtime';
+import { AbortWatch } from './delivery/abort-watch.ts';
 import type { CacheBudget } from './delivery/cache-budget.ts';
 import { Dispatcher } from './delivery/dispatcher.ts';
 import { JobCache } from './delivery/job-cache.ts';
@@ -13,7 +14,6 @@ import { type JobChange, notLeader, QueueLog } from './log/queue-log.ts';
 import { isCompletion } from './log/state-batch.ts';
 import { bytesPinnedByActiveJob, moveOldJobs, moveSparseJobs, slackBytesOf } from './move-jobs.ts';
 import type { JobMemory, MemoryPressure } from './table/job-memory.ts';
-import { rowStates } from './table/job-rows.ts';
 
 const logEveryMs = 60_000;
 /** For how long a job may hold up retention before the log names it. */
@@ -31,6 +31,8 @@ export interface QueueDependencies {
   confirmSettings(signal: AbortSignal): Promise<QueueSettings | undefined>;
   /** Whether every broker can read completed jobs, progress and holds. */
   hasJobFeatures(): boolean;
+  /** The same for add ids, kept ids and cancelled jobs. */
+  hasJobControl(): boolean;
   onOutcome(change: JobChange): void;
   /** Completed jobs were deleted before their `keepMs` had ended. */
   onEvicted(count: number): void;
@@ -41,6 +43,7 @@ export interface LoadedQueue {
   readonly log: QueueLog;
   readonly dispatcher: Dispatcher;
   readonly cache: JobCache;
+  readonly aborts: AbortWatch;
   readonly clock: Clock;
   /** The ids of the failed jobs whose retry is being written, in Latin-1. They are taken already. */
   readonly retriedIds: Set<string>;
@@ -141,6 +144,7 @@ export class Queue {
     this.#ending.abort();
     this.#loaded?.dispatcher.end();
     this.#loaded?.cache.clear();
+    this.#loaded?.aborts.wakeAll();
   }
 
   #fail(thrown: unknown): void {
@@ -149,7 +153,7 @@ export class Queue {
   }
 
   async #load(): Promise<LoadedQueue> {
-    const { partition, clock, groupSettings, hasJobFeatures, onOutcome } = this.#dependencies;
+    const { partition, clock, groupSettings, hasJobFeatures, hasJobControl, onOutcome } = this.#dependencies;
     const settings = (): QueueSettings => this.#settings;
     const { signal } = this.#ending;
     const log = await QueueLog.open({ ...this.#dependencies, signal, onFailure: (thrown) => this.#fail(thrown) });
@@ -168,6 +172,7 @@ export class Queue {
       settings,
       groupSettings,
       hasJobFeatures,
+      hasJobControl,
       onOutcome(change) {
         if (isCompletion(change)) completedJobs++;
         onOutcome(change);
@@ -179,7 +184,10 @@ export class Queue {
       onApplied: () => dispatcher.refresh(),
     };
     dispatcher.refresh();
+    const aborts = new AbortWatch(log, clock);
+    log.state.onAborted = () => aborts.wakeAll();
     this.#loaded = {
+      aborts,
       log,
       dispatcher,
       cache,
@@ -232,7 +240,7 @@ export class Queue {
     const { table } = log.state;
     const evict = async (limits: CompletedLimits): Promise<void> => onEvicted(await evictCompletedJobs(log, limits));
     if (keptShare < 1)
-      await evict({ jobs: Math.floor(keptShare * table.count(rowStates.completed)), bytes: Number.POSITIVE_INFINITY });
+      await evict({ jobs: Math.floor(keptShare * table.evictableJobs), bytes: Number.POSITIVE_INFINITY });
     if (!exceedsLimits(table, this.#settings.completedLimits)) return;
     const settings = await confirmSettings(this.#ending.signal);
     if (settings?.isMirrored === false) await evict(settings.completedLimits);

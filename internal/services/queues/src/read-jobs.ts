@@ -20,6 +20,9 @@ interface JobFacts {
   readonly failureOffset: number;
   readonly outputOffset: number;
   readonly isSuperseded: boolean;
+  readonly isCancelled: boolean;
+  readonly keepsId: boolean;
+  readonly commitOffset: number;
   /** One of `jobHolds`. */
   readonly holds: number;
 }
@@ -29,6 +32,8 @@ export interface ReadJob extends JobOutput {
   readonly facts: JobFacts;
   readonly record: KafkaRecord;
   readonly failure: string;
+  /** When the lease began with which the job has ended; 0 if there is none. */
+  readonly startedMs: number;
 }
 
 export function factsOf(table: JobTable, row: number): JobFacts {
@@ -44,6 +49,9 @@ export function factsOf(table: JobTable, row: number): JobFacts {
     failureOffset: table.get(row, 'failureOffset'),
     outputOffset: table.get(row, 'outputOffset'),
     isSuperseded: table.has(row, rowFlags.superseded),
+    isCancelled: table.has(row, rowFlags.cancelled),
+    keepsId: table.keepsId(row),
+    commitOffset: table.get(row, 'commitOffset'),
     holds: state === rowStates.delayed ? (table.order.holds.get(row) ?? 0) : 0,
   };
 }
@@ -51,6 +59,11 @@ export function factsOf(table: JobTable, row: number): JobFacts {
 /** The bytes that a job takes in a response or a move. */
 export function sizeOfRead({ record, failure, output }: ReadJob): number {
   return sizeOfContent(record) + failure.length + (output?.length ?? 0);
+}
+
+function batchOfEnd({ state, isCancelled }: JobFacts, ofFailure?: JobBatch, ofOutput?: JobBatch): JobBatch | undefined {
+  if (state === rowStates.failed || isCancelled) return ofFailure;
+  return state === rowStates.completed ? ofOutput : undefined;
 }
 
 /** Reads the first of some ascending rows, up to a limit on bytes. @throws PartitionError, KafkaError */
@@ -88,7 +101,8 @@ export async function readJobs(
       if (record?.offset !== offset || stored === undefined) throw reader.missing(offset);
       // A view would keep the whole batch of each output in memory.
       const output = stored.output && Buffer.from(stored.output);
-      const job = { facts, record, failure, output, worker: stored.worker };
+      const startedMs = batchOfEnd(facts, failures, outputs)?.startedMsOf(offset) ?? 0;
+      const job = { facts, record, failure, output, startedMs, worker: stored.worker };
       jobs.push(job);
       bytes += sizeOfRead(job);
       if (bytes >= maxBytes) return jobs;

@@ -2,7 +2,7 @@ import { jobHeaders } from '@streambus/kafka';
 import { createTurns } from '@streambus/runtime';
 import type { LoadedQueue } from './queue.ts';
 import { maxReadBytes, type ReadJob, readJobs, sizeOfRead } from './read-jobs.ts';
-import { type RowState, rowStates } from './table/job-rows.ts';
+import { rowStates, type ShownState } from './table/job-rows.ts';
 
 /** One request examines at most this many jobs, however few of them match. */
 const maxExaminedJobs = 1000;
@@ -23,14 +23,14 @@ export interface FoundJobs {
 }
 
 /**
- * Finds the jobs in a state that follow a position: failed and completed ones newest first, delayed ones soonest first.
+ * Finds the jobs in a state that follow a position: those that have ended newest first, delayed ones soonest first.
  *
  * @param text - must occur in the id, the key, the data, the result or the error, in any case
  * @throws PartitionError, KafkaError
  */
 export async function searchJobs(
   queue: LoadedQueue,
-  state: RowState,
+  state: ShownState,
   before: SearchPosition,
   text: string,
   limit: number,
@@ -43,7 +43,7 @@ export async function searchJobs(
   let examined = 0;
   for (const { row } of candidates.slice(0, most)) {
     examined++;
-    if (table.rows.stateOf(row) !== state) continue;
+    if (table.rows.shownStateOf(row) !== state) continue;
     rows.push(row);
     bytes += table.get(row, 'sizeBytes');
     if (bytes >= maxReadBytes) break;
@@ -64,7 +64,7 @@ export async function searchJobs(
 
 async function firstIn(
   { log, clock }: LoadedQueue,
-  state: RowState,
+  state: ShownState,
   before: SearchPosition,
   count: number,
 ): Promise<Candidate[]> {
@@ -72,17 +72,17 @@ async function firstIn(
   const turns = createTurns(clock, undefined, rowsPerClockRead);
   const compare = orderOf(state);
   let first: Candidate[] = [];
-  for (const row of table.rows.from(0, state)) {
+  for (const row of table.rows.from(0, state === 'cancelled' ? undefined : rowStates[state])) {
     const candidate = { row, timeMs: table.get(row, 'timeMs'), origin: table.originOf(row) };
-    if (compare(before, candidate) < 0 && first.push(candidate) === 2 * count)
+    if (table.rows.shownStateOf(row) === state && compare(before, candidate) < 0 && first.push(candidate) === 2 * count)
       first = first.sort(compare).slice(0, count);
     if (turns.isOver()) await turns.next();
   }
   return first.sort(compare).slice(0, count);
 }
 
-function orderOf(state: RowState): typeof newestFirst {
-  return state === rowStates.delayed ? (one, other) => newestFirst(other, one) : newestFirst;
+function orderOf(state: ShownState): typeof newestFirst {
+  return state === 'delayed' ? (one, other) => newestFirst(other, one) : newestFirst;
 }
 
 function newestFirst(one: SearchPosition, other: SearchPosition): number {

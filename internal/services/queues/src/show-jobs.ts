@@ -1,4 +1,5 @@
 import {
+  allJobStates,
   jobLeaseHeader,
   jobStates,
   type manageQueue,
@@ -28,20 +29,27 @@ export function describeQueue(queue: LoadedQueue): QueueResult {
     // The topic settings allow more than the response can carry.
     rateMax: Math.min(rateLimit.max, 2 ** 31 - 1),
     rateMs: Math.min(rateLimit.perMs, Number.MAX_SAFE_INTEGER),
-    keptJobs: table.count(rowStates.completed),
+    keptJobs: table.countShown('completed'),
     heldJobs: countHeldJobs(table),
     waitingKeys: table.order.waitingKeys,
     heldUntilMs: (table.order.isQueueHeld && listHolds(table, 1).find(({ key }) => key === undefined)?.untilMs) || 0,
   };
 }
 
-export function showJobs({ log, dispatcher }: LoadedQueue, read: readonly ReadJob[]): QueueResult {
-  const jobs = read.map(({ facts, failure, record, output, worker }) => {
+export function showJobs(
+  { log, dispatcher }: LoadedQueue,
+  read: readonly ReadJob[],
+  showsCancelled = false,
+): QueueResult {
+  const jobs = read.map(({ facts, failure, record, output, worker, startedMs }) => {
     const { row, state, origin, attempts, timeMs, crashes, isSuperseded, holds } = facts;
     const holder = state === rowStates.active ? dispatcher.holderOf(record.offset) : undefined;
+    const isCancelled = showsCancelled && facts.isCancelled;
     return {
       origin,
-      state: storedJobStates.findIndex((name) => rowStates[name] === state),
+      state: isCancelled
+        ? allJobStates.indexOf('cancelled')
+        : storedJobStates.findIndex((name) => rowStates[name] === state),
       attempts,
       addedMs: record.timestamp,
       timeMs,
@@ -49,7 +57,7 @@ export function showJobs({ log, dispatcher }: LoadedQueue, read: readonly ReadJo
       value: record.value,
       headers: [
         ...record.headers.map(({ key, value }) => ({ key: key.slice(0, maxHeaderKeyLength), value })),
-        ...(state === rowStates.active ? [leaseHeader(holder)] : []),
+        ...(state === rowStates.active && !isCancelled ? [leaseHeader(holder)] : []),
       ],
       failure: Buffer.from(failure),
       output,
@@ -58,6 +66,7 @@ export function showJobs({ log, dispatcher }: LoadedQueue, read: readonly ReadJo
       isSuperseded,
       isHeld: state === rowStates.waiting && isBehindHold(log.state.table, row),
       holds,
+      startedMs: Math.floor(holder?.startedMs ?? startedMs),
     };
   });
   return { jobs };

@@ -27,6 +27,7 @@ export interface DispatcherDependencies {
   settings(): QueueSettings;
   groupSettings(): DeliverySettings;
   hasJobFeatures(): boolean;
+  hasJobControl(): boolean;
   /** A worker has ended an attempt, or was lost. */
   onOutcome(change: JobChange): void;
   /** Logs a failed read, and returns the error for workers. */
@@ -105,6 +106,11 @@ export class Dispatcher implements SharedPartition {
     return this.#leases.holderOf(offset);
   }
 
+  /** See {@link Leases.abort}. */
+  abort(offset: number, timeMs: number): boolean {
+    return this.#leases.abort(offset, timeMs);
+  }
+
   claim(memberId: string, offsets: readonly number[], nowMs: number): void {
     this.#leases.claim(memberId, offsets, nowMs);
   }
@@ -151,7 +157,8 @@ export class Dispatcher implements SharedPartition {
       bytes += table.get(row, 'sizeBytes');
       const mayCrash = isolates ? isSuspect(row) : crashRule.isLastChance(table.get(row, 'crashes'), maxCrashes);
       const isAlone = mayCrash || isLastDelivery(row);
-      if (!cache.has(row) || (rows.length > 0 && (isAlone || bytes > maxBytes))) break;
+      if (!cache.has(row) || (rows.length > 0 && (isAlone || bytes > maxBytes || this.#wouldOvertake(row, rows))))
+        break;
       table.setState(row, rowStates.active);
       rows.push(row);
       if (isAlone) break;
@@ -165,6 +172,12 @@ export class Dispatcher implements SharedPartition {
     const [first] = rows;
     const mark = isolates && first !== undefined && isSuspect(first) && isolationRule.mark(table.get(first, 'crashes'));
     return { acquired: this.#rangesOf(rows).map((range) => ({ ...range, ...mark })), records };
+  }
+
+  /** Workers start the jobs of a fetch by delivery count and then by offset, so a fetch has jobs of one priority. */
+  #wouldOvertake(row: number, taken: readonly number[]): boolean {
+    const table = this.#table;
+    return !table.order.isByDueTime && table.get(row, 'priority') !== table.get(taken[0] ?? row, 'priority');
   }
 
   #rangesOf(rows: readonly number[]): AcquiredRecords[] {

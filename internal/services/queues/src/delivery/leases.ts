@@ -5,7 +5,15 @@ import { rowFlags, rowStates } from '../table/job-rows.ts';
 import type { JobTable } from '../table/job-table.ts';
 import { readFailure } from './failures.ts';
 import { LeaseHistory } from './lease-history.ts';
-import { type Attempt, columnOf, maxIdLength, Outcomes, type OutcomesDependencies, waiting } from './outcomes.ts';
+import {
+  type Attempt,
+  cancelled,
+  columnOf,
+  maxIdLength,
+  Outcomes,
+  type OutcomesDependencies,
+  waiting,
+} from './outcomes.ts';
 
 /** How long a lease outlasts a direct connection of its worker. The client's `ShareSession` knows this too. */
 const reconnectMs = 5000;
@@ -21,6 +29,8 @@ interface Lease extends Attempt {
   expectsResult: boolean;
   /** Whether its worker began to close within {@link earlyCloseMs}; undefined until it does. */
   closesEarly?: boolean;
+  /** If the job is cancelled, the change that takes the place of any outcome. */
+  cancellation?: JobChange;
 }
 
 export interface LeasesDependencies extends OutcomesDependencies {
@@ -76,14 +86,32 @@ export class Leases {
     const untilMs = this.#expiryFrom(nowMs);
     for (const [offset, holder] of holders) {
       const row = this.#table.rows.at(offset);
-      if (row !== undefined) this.#leases.set(offset, { row, holder, untilMs, expectsResult: holder.maxCrashes > 0 });
+      if (row === undefined) continue;
+      const lease: Lease = { row, holder, untilMs, expectsResult: holder.maxCrashes > 0 };
+      if (this.#table.aborted.has(row)) lease.cancellation = cancellationOf(holder, this.#table.get(row, 'timeMs'));
+      this.#leases.set(offset, lease);
     }
+  }
+
+  /** Cancels an active job. @returns false if its outcome or its cancellation is being written */
+  abort(offset: number, timeMs: number): boolean {
+    const lease = this.#leases.get(offset);
+    if (lease === undefined || lease.cancellation !== undefined) return false;
+    lease.cancellation = cancellationOf(lease.holder, timeMs);
+    this.#dependencies.log.change(offset, { ...lease.cancellation, type: changeTypes.aborted });
+    return true;
   }
 
   /** Grants and stores the leases of active rows. */
   grant(rows: readonly number[], holder: Holder, nowMs: number): void {
     const untilMs = this.#expiryFrom(nowMs);
-    const started = { type: changeTypes.started, ...holder, memberId: holder.memberId.slice(0, maxIdLength) };
+    // The timestamp of the batch stands for the start.
+    const started = {
+      type: changeTypes.started,
+      ...holder,
+      startedMs: 0,
+      memberId: holder.memberId.slice(0, maxIdLength),
+    };
     for (const row of rows) {
       const offset = this.#table.offsetOf(row);
       this.#leases.set(offset, { row, holder, untilMs, expectsResult: true });
@@ -253,7 +281,9 @@ export class Leases {
     this.#end(offset, lease, waiting);
   }
 
-  #end(offset: number, { row }: Lease, change: JobChange): void {
+  #end(offset: number, lease: Lease, outcome: JobChange): void {
+    const { row } = lease;
+    const change = lease.cancellation ?? this.#outcomes.withEnd(lease, outcome);
     const table = this.#table;
     if (table.rows.stateOf(row) === rowStates.active) {
       if (isCompletion(change)) table.mark(row, rowFlags.reserved);
@@ -264,4 +294,8 @@ export class Leases {
     this.#dependencies.log.change(offset, change);
     this.#dependencies.onOutcome(change);
   }
+}
+
+function cancellationOf({ startedMs }: Holder, timeMs: number): JobChange {
+  return { ...cancelled, timeMs, startedMs: Math.floor(startedMs) };
 }

@@ -22,6 +22,10 @@ const finished: JobChange = { type: changeTypes.finished };
 const rejected = failureOf('JobRejected', 'the worker rejected the job');
 const released = failureOf('JobReleased', 'the worker released the job');
 const abandoned = failureOf('WorkerLeft', 'the worker closed without acknowledging the job');
+export const cancelled: JobChange = {
+  type: changeTypes.cancelled,
+  failure: failureOf('JobCancelled', 'the job was cancelled'),
+};
 
 /** A job that a worker has. */
 export interface Attempt {
@@ -36,6 +40,7 @@ export interface OutcomesDependencies {
   groupSettings(): DeliverySettings;
   /** Whether every broker can read completed jobs, progress and holds. */
   hasJobFeatures(): boolean;
+  hasJobControl(): boolean;
   /** No handler has seen a job. */
   onUnused(holder: Holder): void;
 }
@@ -134,6 +139,13 @@ export class Outcomes {
     };
   }
 
+  /** Adds what is stored only with a job that has ended. */
+  withEnd({ row, holder }: Attempt, change: JobChange): JobChange {
+    const hasEnded = change.type === changeTypes.completed || change.type === changeTypes.failed;
+    if (!hasEnded || !this.#dependencies.hasJobControl()) return change;
+    return { ...change, startedMs: Math.floor(holder.startedMs), keepsId: columnOf(this.#table, row, 'keepsId') > 0 };
+  }
+
   /** A result that cannot be stored must not undo the work, so the job completes without it. */
   #completion({ row, holder }: Attempt, result: Uint8Array | null, failure = ''): JobChange {
     const { clock, hasJobFeatures } = this.#dependencies;
@@ -141,7 +153,7 @@ export class Outcomes {
     const completed = { type: changeTypes.completed, timeMs: clock.wallTimeMs(), clientId: holder.clientId };
     if (result === null) return { ...completed, failure };
     // The memory of the request is reused before the change is written.
-    if (result.length <= jobLimits.resultBytes) return { ...completed, output: Buffer.from(result) };
+    if (result.length <= jobLimits.resultBytes) return { ...completed, failure, output: Buffer.from(result) };
     const message = `the result has ${result.length} bytes; the limit is ${jobLimits.resultBytes}`;
     return { ...completed, failure: failureOf('ResultTooLarge', message) };
   }

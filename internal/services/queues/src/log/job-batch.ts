@@ -75,6 +75,12 @@ export class JobBatch {
     return change && { output: change.output, worker: change.clientId };
   }
 
+  /** When the last lease began, if this batch has stored the end of the job at an offset; otherwise 0. */
+  startedMsOf(offset: number): number {
+    const stored = offset >= this.baseOffset ? this.#state?.moved.get(offset) : this.#lastChange(offset, () => true);
+    return stored?.startedMs ?? 0;
+  }
+
   #lastChange(offset: number, isWanted: (change: Change) => boolean): Change | undefined {
     return this.#state?.checkpoint?.changes.findLast(
       (each) => offset >= each.offset && offset < each.offset + each.count && isWanted(each),

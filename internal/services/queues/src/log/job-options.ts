@@ -14,6 +14,7 @@ const maxShownBytes = 40;
 /** The options of a job, from the headers of its record. An invalid header counts as absent. */
 export interface JobOptions {
   id: Uint8Array | undefined;
+  addId: Uint8Array | undefined;
   replaces: boolean;
   /** Not before the time at which the job was added. */
   dueMs: number;
@@ -30,6 +31,7 @@ type Features = { -readonly [Name in keyof RowFeatures]: RowFeatures[Name] };
 export function readJobOptions(headers: readonly RecordHeader[], addedMs: number): JobOptions {
   const options: JobOptions = {
     id: undefined,
+    addId: undefined,
     replaces: false,
     dueMs: addedMs,
     maxAttempts: 0,
@@ -59,12 +61,20 @@ export function readJobOptions(headers: readonly RecordHeader[], addedMs: number
       case jobHeaders.priority:
         featuresOf(options).priority = readPriority(header, options);
         break;
+      case jobHeaders.addId:
+        options.addId = readBytes(header, maxIdBytes, options);
+        break;
+      case jobHeaders.keepId:
+        featuresOf(options).keepsId = readBoolean(header, options);
+        break;
+      case jobHeaders.serial:
+        featuresOf(options).series = readBoolean(header, options) ? scheduleOf(headers) : undefined;
+        break;
       case 'streambus.deduplicate':
         options.problem = `a queue does not support the header ${header.key}; use ${jobHeaders.id}`;
     }
   }
-  if (options.features?.key === undefined && (options.features?.keyConcurrency ?? 1) > 1)
-    options.problem ??= `header ${jobHeaders.keyConcurrency} needs the header ${jobHeaders.key}`;
+  if (options.features !== undefined) checkFeatures(options.features, options);
   // The limit of the delay applies only to new jobs, not to those in the log.
   const due = readDueTime(headers, addedMs, Number.POSITIVE_INFINITY) ?? { dueMs: addedMs };
   if ('problem' in due) options.problem = due.problem;
@@ -73,13 +83,30 @@ export function readJobOptions(headers: readonly RecordHeader[], addedMs: number
   return options;
 }
 
+function checkFeatures(features: Features, options: JobOptions): void {
+  const { key, keyConcurrency, series, keepsId, keepMs } = features;
+  if (key === undefined && (keyConcurrency > 1 || series !== undefined)) {
+    options.problem ??= `header ${series ? jobHeaders.serial : jobHeaders.keyConcurrency} needs the header ${jobHeaders.key}`;
+    features.series = undefined;
+  }
+  if (keepsId && (options.id === undefined || keepMs === 0)) {
+    options.problem ??= `header ${jobHeaders.keepId} needs the headers ${jobHeaders.id} and ${jobHeaders.keepMs}`;
+    features.keepsId = false;
+  }
+}
+
+/** The record of a schedule gets its name only when it is sent. */
+function scheduleOf(headers: readonly RecordHeader[]): Uint8Array {
+  return headers.findLast(({ key }) => key === jobHeaders.schedule)?.value ?? new Uint8Array(0);
+}
+
 /** Other headers with the same prefix, such as `streambus.delivery-id` of a record that is sent again, ask for nothing. */
 function looksLikeDelay({ key, value }: RecordHeader): boolean {
   return key === 'streambus.delay' || (delayName.test(key) && /^\+?\d/.test(textOf(value)));
 }
 
 function featuresOf(options: JobOptions): Features {
-  options.features ??= { keepMs: 0, key: undefined, keyConcurrency: 1, priority: 0 };
+  options.features ??= { keepMs: 0, key: undefined, keyConcurrency: 1, priority: 0, keepsId: false, series: undefined };
   return options.features;
 }
 

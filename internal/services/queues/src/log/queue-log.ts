@@ -32,6 +32,8 @@ export interface QueueLogDependencies {
   readonly random: Random;
   readonly logger: Logger;
   readonly signal: AbortSignal;
+  /** Whether every broker knows add ids, kept ids and cancelled jobs. */
+  hasJobControl(): boolean;
   /** The log cannot be read or written, or the leadership is lost. The owner must abort `signal`. */
   onFailure(thrown: unknown): void;
 }
@@ -83,7 +85,7 @@ export class QueueLog {
     const reader = new LogReader(partition, processor, clock);
     const last = await reader.lastCheckpoint(signal);
     signal.throwIfAborted();
-    const state = new QueueState(partition.earliestOffset, last, random.below(2 ** 31));
+    const state = new QueueState(partition.earliestOffset, last, random.below(2 ** 31), dependencies.hasJobControl);
     return new QueueLog(dependencies, reader, state, leaderEpoch);
   }
 
@@ -141,7 +143,7 @@ export class QueueLog {
 
   /** Queues a change. Its job must be active or reserved until the change is applied. */
   change(offset: number, change: JobChange): void {
-    const { type, attempts = -1, timeMs = -1, failure = '', crashes = -1 } = change;
+    const { type, attempts = -1, timeMs = -1, failure = '', crashes = -1, startedMs = 0, keepsId = false } = change;
     const { memberId = '', clientId = '', maxCrashes = 0, isolates = false, output = null, holds = 0 } = change;
     const write = this.#nextWrite();
     const last = write.changes.at(-1);
@@ -155,12 +157,27 @@ export class QueueLog {
       last.clientId === clientId &&
       last.failure === failure &&
       last.holds === holds &&
+      last.startedMs === startedMs &&
+      last.keepsId === keepsId &&
       last.output === output
     )
       last.count++;
     else {
       const holder = { memberId, clientId, maxCrashes, isolates };
-      write.changes.push({ type, offset, count: 1, attempts, timeMs, failure, crashes, output, holds, ...holder });
+      write.changes.push({
+        type,
+        offset,
+        count: 1,
+        attempts,
+        timeMs,
+        failure,
+        crashes,
+        output,
+        holds,
+        startedMs,
+        keepsId,
+        ...holder,
+      });
       write.bytes += changeBytes + failure.length + memberId.length + clientId.length + (output?.length ?? 0);
     }
   }
@@ -179,7 +196,9 @@ export class QueueLog {
 
   /** Queues copies of reserved jobs. */
   move(jobs: readonly MovedJob[]): void {
-    this.#nextWrite().moved.push(...jobs);
+    // An earlier broker may have stored the header of a kept id, and must still be able to read the log.
+    const copies = this.#dependencies.hasJobControl() ? jobs : jobs.map((job) => ({ ...job, keepsId: false }));
+    this.#nextWrite().moved.push(...copies);
   }
 
   /** Queues a checkpoint, even if nothing has changed. */

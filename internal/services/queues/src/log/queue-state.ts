@@ -11,6 +11,7 @@ import {
   headersOf,
   jobHolds,
 } from '@streambus/kafka';
+import { isIdTaken, isRepeatedAdd } from '../table/duplicates.ts';
 import { type RowState, rowFlags, rowStates } from '../table/job-rows.ts';
 import { JobTable } from '../table/job-table.ts';
 import type { AdderRange } from './adders.ts';
@@ -53,6 +54,9 @@ export class QueueState {
   onStarted: ((count: number, timeMs: number) => void) | undefined;
   /** Called when a job that holds its partition, or has just asked to, is removed for its replacement. */
   onHolderReplaced: ((id: Uint8Array, untilMs: number) => void) | undefined;
+  /** Called when an active job is cancelled. */
+  onAborted: (() => void) | undefined;
+  readonly #dropsRepeats: () => boolean;
   /** The holders of active jobs by offset, until {@link takeLeases}. */
   #holders: Map<number, Holder> | undefined = new Map();
   readonly #replayOffset: number;
@@ -72,8 +76,17 @@ export class QueueState {
   /** The rows of open transactions, by producer id. */
   readonly #uncommitted = new Map<number, number[]>();
 
-  /** @param last - the last checkpoint of the log */
-  constructor(logStartOffset: number, last: Checkpoint | undefined, hashSeed: number) {
+  /**
+   * @param last - the last checkpoint of the log
+   * @param dropsRepeats - false while the next leader may be one that ignores add ids, and so would decide differently
+   */
+  constructor(
+    logStartOffset: number,
+    last: Checkpoint | undefined,
+    hashSeed: number,
+    dropsRepeats: () => boolean = () => true,
+  ) {
+    this.#dropsRepeats = dropsRepeats;
     this.table = new JobTable(hashSeed);
     this.#appliedOffset = Math.max(logStartOffset, last?.floorOffset ?? 0);
     this.#replayOffset = this.#appliedOffset;
@@ -208,9 +221,9 @@ export class QueueState {
       const offset = batchOffset + cursor.offsetDelta;
       if (offset < this.#appliedOffset) continue;
       const headers = cursor.headerCount === 0 ? [] : headersOf(section, cursor);
-      const { id, replaces, dueMs: timeMs, maxAttempts, features } = readJobOptions(headers, addedMs);
+      const { id, addId, replaces, dueMs: timeMs, maxAttempts, features } = readJobOptions(headers, addedMs);
       const sizeBytes = cursor.end - cursor.start;
-      const job = { offset, batchOffset, origin: offset, id, timeMs, logBytes, sizeBytes, maxAttempts };
+      const job = { offset, batchOffset, origin: offset, id, addId, timeMs, logBytes, sizeBytes, maxAttempts };
       const row = this.table.add(job, features);
       if (replaces) this.table.mark(row, rowFlags.replaces);
       if (transaction === undefined) this.#admit(row, batchOffset, addedMs);
@@ -233,27 +246,36 @@ export class QueueState {
     this.#uncommitted.delete(marker.producerId);
     for (const [index, row] of rows.entries()) {
       if (this.table.rows.stateOf(row) !== rowStates.uncommitted) continue;
+      if (this.table.idOf(row).length > 0) this.table.set(row, 'commitOffset', batchBaseOffset(batch));
       if (marker.committed) this.#admit(row, batchBaseOffset(batch), batchMaxTimestamp(batch));
       else this.table.remove(row);
       if (index % jobsPerStep === 0) yield;
     }
   }
 
-  /** Turns an uncommitted row into a job, unless its id is taken. */
+  /** Turns an uncommitted row into a job, unless it is a duplicate. */
   #admit(row: number, causeOffset: number, nowMs: number): void {
     const { table } = this;
     const id = table.idOf(row);
+    if (this.#resumeFrom === undefined && this.#isDuplicateRow(row, id, nowMs)) {
+      this.#drop(row, causeOffset, 'duplicates');
+      return;
+    }
     if (id.length > 0 && this.#resumeFrom === undefined) {
-      const all = table.unfinishedWith(id);
-      const holders = all.length === 0 ? all : all.filter((each) => !table.isReplaced(each));
-      if (holders.length > 0 && !table.has(row, rowFlags.replaces)) {
-        this.#drop(row, causeOffset, 'duplicates');
-        return;
-      }
-      for (const holder of holders) this.#drop(holder, causeOffset, 'replaced');
+      for (const holder of table.unfinishedWith(id))
+        if (!table.isReplaced(holder)) this.#drop(holder, causeOffset, 'replaced');
       for (const completed of table.ids.completedWith(id)) this.#drop(completed, causeOffset, 'replaced');
     }
     table.setState(row, table.get(row, 'timeMs') > nowMs ? rowStates.delayed : rowStates.waiting);
+  }
+
+  #isDuplicateRow(row: number, id: Uint8Array, nowMs: number): boolean {
+    const { table } = this;
+    const addId = table.adds.of(row);
+    const replaces = id.length > 0 && table.has(row, rowFlags.replaces);
+    if (addId !== undefined && this.#dropsRepeats() && isRepeatedAdd(table, addId, replaces ? id : undefined))
+      return true;
+    return id.length > 0 && !replaces && isIdTaken(table, id, nowMs);
   }
 
   #drop(row: number, causeOffset: number, list: keyof Drops): void {
@@ -323,7 +345,7 @@ export class QueueState {
         if (row !== undefined) this.#change(row, change, batchOffset);
         if (row !== undefined && change.type === changeTypes.started)
           this.#holders?.set(offset, { ...change, startedMs: writtenMs });
-        else if (change.type !== changeTypes.progress) this.#holders?.delete(offset);
+        else if (endsLease(change)) this.#holders?.delete(offset);
         if (++count % jobsPerStep === 0) yield;
       }
     }
@@ -339,24 +361,35 @@ export class QueueState {
 
   #change(row: number, change: Change, batchOffset: number): void {
     const { table } = this;
-    const { type, attempts, timeMs, failure, crashes } = change;
+    const { type, timeMs, failure } = change;
     this.#affectOthersWithId(row, change, batchOffset);
     if (type === changeTypes.started) {
       if (table.rows.stateOf(row) !== rowStates.active) table.setState(row, rowStates.active);
     } else if (type === changeTypes.progress) table.set(row, 'outputOffset', batchOffset);
-    else if (type === changeTypes.finished || table.isReplaced(row)) table.remove(row);
+    else if (type === changeTypes.aborted) {
+      table.abort(row, timeMs);
+      table.set(row, 'failureOffset', batchOffset);
+      this.onAborted?.();
+    } else if (type === changeTypes.finished || table.isReplaced(row)) table.remove(row);
     else if (type === changeTypes.completed) {
       table.complete(row, timeMs, change.output?.length ?? 0);
       table.set(row, 'outputOffset', batchOffset);
       table.set(row, 'failureOffset', failure === '' ? 0 : batchOffset);
-    } else {
-      const pending = type === changeTypes.delayed ? rowStates.delayed : rowStates.waiting;
-      table.setState(row, type === changeTypes.failed ? rowStates.failed : pending, timeMs < 0 ? undefined : timeMs);
-      if (attempts >= 0) table.set(row, 'attempts', attempts);
-      if (failure !== '') table.set(row, 'failureOffset', batchOffset);
-      if (crashes >= 0) table.set(row, 'crashes', crashes);
-      if (change.holds !== 0) table.order.setHold(row, change.holds);
-    }
+    } else if (type === changeTypes.cancelled) {
+      table.set(row, 'failureOffset', batchOffset);
+      table.cancel(row, timeMs);
+    } else this.#requeueOrFail(row, change, batchOffset);
+  }
+
+  #requeueOrFail(row: number, change: Change, batchOffset: number): void {
+    const { table } = this;
+    const { type, attempts, timeMs, failure, crashes } = change;
+    const pending = type === changeTypes.delayed ? rowStates.delayed : rowStates.waiting;
+    table.setState(row, type === changeTypes.failed ? rowStates.failed : pending, timeMs < 0 ? undefined : timeMs);
+    if (attempts >= 0) table.set(row, 'attempts', attempts);
+    if (failure !== '') table.set(row, 'failureOffset', batchOffset);
+    if (crashes >= 0) table.set(row, 'crashes', crashes);
+    if (change.holds !== 0) table.order.setHold(row, change.holds);
   }
 
   #affectOthersWithId(row: number, change: Change, batchOffset: number): void {
@@ -373,7 +406,7 @@ export class QueueState {
     if (table.count(rowStates.failed) === 0 || this.#resumeFrom !== undefined) return;
     if (table.rows.stateOf(row) !== rowStates.active) return;
     for (const failed of table.ids.currentFailuresOf(table.idOf(row)))
-      if (table.originOf(failed) < table.originOf(row)) this.#drop(failed, causeOffset, 'superseded');
+      if (table.compareAdded(failed, row) < 0) this.#drop(failed, causeOffset, 'superseded');
   }
 
   #move(job: MovedJob, offset: number, batchOffset: number, writtenMs: number): void {
@@ -381,12 +414,12 @@ export class QueueState {
     if (offset < this.#appliedOffset) return;
     const { origin, timeMs } = job;
     if (job.fromOffset !== origin) this.#movedEndOffset = Math.max(this.#movedEndOffset, job.fromOffset + 1);
-    const { id, maxAttempts, features } = readJobOptions(job.headers, job.addedMs);
+    const { id, addId, maxAttempts, features } = readJobOptions(job.headers, job.addedMs);
     const original = table.rows.at(job.fromOffset);
     const isSuperseded = job.isSuperseded || (original !== undefined && table.has(original, rowFlags.superseded));
     if (original !== undefined) table.remove(original);
     const place = { offset, batchOffset, logBytes: this.#logBytes, sizeBytes: sizeOfMoved(job) };
-    const row = table.add({ ...place, origin, id, timeMs, maxAttempts }, features);
+    const row = table.add({ ...place, origin, id, addId, timeMs, maxAttempts }, features);
     this.#jobsEndOffset = offset + 1;
     // The job was replaced while its copy was being written.
     if (original === undefined && this.#resumeFrom === undefined) {
@@ -394,7 +427,7 @@ export class QueueState {
       return;
     }
     const state = stateOfMoved(job, writtenMs);
-    table.setState(row, state, undefined, isSuperseded ? rowFlags.superseded : 0);
+    table.setState(row, state, undefined, flagsOfMoved(job, isSuperseded));
     // The job was superseded while its copy was being written, and a replay may not see the original.
     if (isSuperseded && !job.isSuperseded) this.#drop(row, batchOffset, 'superseded');
     if (state === rowStates.delayed && job.holds !== 0) table.order.setHold(row, job.holds);
@@ -402,8 +435,17 @@ export class QueueState {
     table.set(row, 'attempts', job.attempts);
     if (job.failure !== '') table.set(row, 'failureOffset', batchOffset);
     table.set(row, 'crashes', job.crashes);
-    if (job.adder > 0) table.set(row, 'adder', job.adder);
+    table.set(row, 'adder', job.adder);
+    table.set(row, 'commitOffset', job.commitOffset);
   }
+}
+
+function endsLease({ type }: Change): boolean {
+  return type !== changeTypes.progress && type !== changeTypes.aborted;
+}
+
+function flagsOfMoved({ isCancelled }: MovedJob, isSuperseded: boolean): number {
+  return (isCancelled ? rowFlags.cancelled : 0) | (isSuperseded ? rowFlags.superseded : 0);
 }
 
 /** A due job waits at once, so that no later job of its key can start before it. */

@@ -14,10 +14,13 @@ import type { CheckedBatch } from '@streambus/replication';
 /** The keys of our control records: the version, and types that Apache Kafka does not use. Consumers skip them. */
 const checkpointKey = Uint8Array.of(0, 0, 0x53, 0x51);
 const movedJobKey = Uint8Array.of(0, 0, 0x53, 0x52);
-/** Only a batch that needs version 1 has it. Earlier brokers refuse that, and would otherwise repeat completed jobs. */
-const latestVersion = 1;
+/** A batch has the lowest version that it needs. Earlier brokers refuse a later one, and would otherwise repeat jobs. */
+const latestVersion = 2;
 
-/** `finished` removes a job, and `completed` keeps it. That type and `progress` need version 1. */
+/**
+ * `finished` removes a job, and `completed` keeps it. That type and `progress` need version 1. In version 2, `aborted`
+ * marks an active job, whose lease then ends with `cancelled`.
+ */
 export const changeTypes = {
   started: 0,
   finished: 1,
@@ -26,6 +29,8 @@ export const changeTypes = {
   failed: 4,
   completed: 5,
   progress: 6,
+  aborted: 7,
+  cancelled: 8,
 } as const;
 
 /** Whether the outcome of an attempt is a success. */
@@ -35,7 +40,7 @@ export function isCompletion({ type }: Pick<Change, 'type'>): boolean {
 
 const checkpointSchema = {
   name: 'QueueCheckpoint',
-  versions: '0-1',
+  versions: '0-2',
   flexible: '0+',
   fields: {
     /** The writer had applied the log below this offset. */
@@ -71,6 +76,10 @@ const checkpointSchema = {
         output: { type: 'bytes', versions: '1+', nullable: '1+', tag: 10, tagged: '1+', default: null },
         /** For `delayed`: one of `jobHolds`. */
         holds: { type: 'int8', versions: '1+', tag: 11, tagged: '1+', default: 0 },
+        /** For `completed`, `failed` and `cancelled`: when the last lease began. Earlier versions skip it. */
+        startedMs: { type: 'int64', versions: '0+', tag: 12, tagged: '0+', default: 0 },
+        /** For `completed` and `failed`. It makes a broker that would free the id refuse the log, as in a mirror. */
+        keepsId: { type: 'boolean', versions: '2+', tag: 13, tagged: '2+', default: false },
       },
     },
     /** Earlier batches of producers that may only write; see `adderOf`. */
@@ -92,7 +101,7 @@ const checkpointSchema = {
 
 const movedJobSchema = {
   name: 'MovedJob',
-  versions: '0-1',
+  versions: '0-2',
   flexible: '0+',
   fields: {
     fromOffset: { type: 'int64', versions: '0+' },
@@ -123,6 +132,11 @@ const movedJobSchema = {
     worker: { type: 'string', versions: '1+', tag: 6, tagged: '1+', default: '' },
     /** The job had fallen due. `timeMs` does not tell that if the writer's clock is behind an earlier one. */
     isWaiting: { type: 'boolean', versions: '0+', tag: 7, tagged: '0+', default: false },
+    startedMs: { type: 'int64', versions: '0+', tag: 8, tagged: '0+', default: 0 },
+    commitOffset: { type: 'int64', versions: '0+', tag: 9, tagged: '0+', default: 0 },
+    /** Such a job has `isCompleted` too. */
+    isCancelled: { type: 'boolean', versions: '2+', tag: 10, tagged: '2+', default: false },
+    keepsId: { type: 'boolean', versions: '2+', tag: 11, tagged: '2+', default: false },
   },
 } as const;
 
@@ -153,7 +167,9 @@ export interface StateBatch {
 }
 
 export function encodeStateBatch(checkpoint: Checkpoint, moved: readonly MovedJob[], timestamp: number): CheckedBatch {
-  const version = checkpoint.changes.some(isNewChange) || moved.some(isNewMove) ? latestVersion : 0;
+  let version = 0;
+  for (const change of checkpoint.changes) version = Math.max(version, versionOfChange(change));
+  for (const job of moved) version = Math.max(version, versionOfMove(job));
   const records = [
     { key: checkpointKey, value: encodeMessage(checkpointSchema, version, checkpoint, true) },
     ...moved.map((job) => ({ key: movedJobKey, value: encodeMovedJob(job, version) })),
@@ -171,12 +187,14 @@ export function encodeStateBatch(checkpoint: Checkpoint, moved: readonly MovedJo
   };
 }
 
-function isNewChange({ type, holds }: Change): boolean {
-  return type >= changeTypes.completed || holds !== 0;
+function versionOfChange({ type, holds, keepsId }: Change): number {
+  if (type >= changeTypes.aborted || keepsId) return 2;
+  return type >= changeTypes.completed || holds !== 0 ? 1 : 0;
 }
 
-function isNewMove({ isCompleted, output, holds }: MovedJob): boolean {
-  return isCompleted || output !== null || holds !== 0;
+function versionOfMove({ isCompleted, output, holds, isCancelled, keepsId }: MovedJob): number {
+  if (isCancelled || keepsId) return 2;
+  return isCompleted || output !== null || holds !== 0 ? 1 : 0;
 }
 
 /** @returns undefined for every other batch @throws KafkaError */

@@ -23,6 +23,8 @@ export class JobKey {
   holds = 0;
   /** The number of its delayed jobs that are reserved. They may fall due unnoticed, and must not be overtaken then. */
   reservedDelayed = 0;
+  /** The number of its waiting jobs that are blocked, and have left the backlog so that others can pass. */
+  parked = 0;
   /** Its place in the round; undefined while it cannot start a job. */
   turn: number | undefined;
   readonly #rows: JobRows;
@@ -42,7 +44,7 @@ export class JobKey {
   }
 
   get waiting(): number {
-    return this.#next === undefined ? 0 : 1 + (this.#backlog?.size ?? 0);
+    return this.parked + (this.#next === undefined ? 0 : 1 + (this.#backlog?.size ?? 0));
   }
 
   /** The first waiting row, if it may start. No later row may overtake it. */

@@ -22,7 +22,7 @@ export interface MemoryPressure {
 /**
  * Limits the memory of the job tables of a broker. They are measured once a second. Jobs that were admitted since the
  * measurement before that count too, because they may not have reached their table yet. Completed jobs do not count,
- * because they are deleted early to make room.
+ * because they are deleted early to make room, unless they keep their id.
  */
 export class JobMemory {
   readonly maxBytes: number;
@@ -74,12 +74,17 @@ export class JobMemory {
   }
 }
 
-/** The memory of a table: `bytes` for its unfinished and failed jobs and its keys, and that of its completed jobs. */
+/** The memory of a table: `bytes` for the jobs that fill it and its keys, and that of its evictable jobs. */
 export function memoryOf(table: JobTable): { readonly bytes: number; readonly completedBytes: number } {
-  const completed = table.count(rowStates.completed);
-  const rowBytes = table.rows.memoryBytes + (table.size + completed) * entryBytes;
+  const completed = table.evictableJobs;
+  const rowBytes = table.rows.memoryBytes + table.indexBytes + (table.size + completed) * entryBytes;
   const share = completed === 0 ? 0 : completed / (table.size + completed);
-  return { bytes: (1 - share) * rowBytes + table.order.memoryBytes, completedBytes: share * rowBytes };
+  const { memoryBytes, keptNameBytes } = table.order;
+  const nameBytes = completed === 0 ? 0 : (keptNameBytes * completed) / table.count(rowStates.completed);
+  return {
+    bytes: (1 - share) * rowBytes + memoryBytes + keptNameBytes - nameBytes,
+    completedBytes: share * rowBytes + nameBytes,
+  };
 }
 
 /** The highest cap for each demand with which all fit into a total (max-min fairness); infinite if they fit without one. */

@@ -1,3 +1,4 @@
+import type { allJobStates } from '@streambus/kafka';
 import { assert } from '@streambus/runtime';
 
 export const pageRows = 256;
@@ -17,16 +18,26 @@ export const rowStates = {
 } as const;
 export type RowState = (typeof rowStates)[keyof typeof rowStates];
 
+/** The state of a job as users see it. */
+export type ShownState = (typeof allJobStates)[number];
+const shownStates = [undefined, undefined, 'waiting', 'active', 'delayed', 'failed', 'completed'] as const;
+
+interface NamedKey {
+  readonly name: string;
+}
+
 /** A change of state clears them. */
 export const rowFlags = {
   /** A change of the job is being written. */
   reserved: 1,
   /** The job replaces others with its id when its transaction commits. */
   replaces: 2,
-  /** The job is waiting, and an active job has its id. */
+  /** The job is waiting, and an active job has its id, or is a run of its serial schedule. */
   blocked: 4,
   /** The job has failed, and a later job with its id has completed or failed. */
   superseded: 8,
+  /** The job is cancelled. Its row is active until its lease ends, and is then kept like a completed one. */
+  cancelled: 16,
 } as const;
 
 /** The columns that a page allocates for its first value other than 0. */
@@ -38,6 +49,11 @@ const optionalColumns = [
   'keepMs',
   'priority',
   'maxSiblings',
+  'keepsId',
+  'series',
+  'commitOffset',
+  'addIdHigh',
+  'addIdLow',
 ] as const;
 export type OptionalColumn = (typeof optionalColumns)[number];
 
@@ -58,7 +74,7 @@ export class Page<Key> {
   readonly offset: Float64Array = new Float64Array(pageRows);
   /** The offset minus the base offset of its batch. */
   readonly offsetDelta: Uint32Array = new Uint32Array(pageRows);
-  /** When the job is or was due, or when it failed or completed. */
+  /** When the job is or was due, or when it failed, completed or was cancelled. */
   readonly timeMs: Float64Array = new Float64Array(pageRows);
   /** The bytes of the log before the job's batch, counted from an arbitrary start. */
   readonly logBytes: Float64Array = new Float64Array(pageRows);
@@ -84,8 +100,17 @@ export class Page<Key> {
   priority: Float64Array | undefined;
   /** How many other jobs of its key may be active when the job starts: its `keyConcurrency` minus 1. */
   maxSiblings: Float64Array | undefined;
-  /** A completed job has none. */
-  keys: (Key | undefined)[] | undefined;
+  /** 1 if the id stays taken after the job has completed or failed. */
+  keepsId: Float64Array | undefined;
+  /** A hash of the job's schedule, if its runs must not overlap. */
+  series: Float64Array | undefined;
+  /** The offset of the commit marker, for a job of a transaction that has an id. */
+  commitOffset: Float64Array | undefined;
+  /** The `Fingerprint` of the add id. */
+  addIdHigh: Float64Array | undefined;
+  addIdLow: Float64Array | undefined;
+  /** A completed job has only the name. */
+  keys: (Key | string | undefined)[] | undefined;
   /** The number of rows that are not gone. */
   live = 0;
   readonly #idEnds = new Uint32Array(pageRows + 1);
@@ -97,7 +122,7 @@ export class Page<Key> {
     return pageBytes + this.#ids.length + columns * pageRows * Float64Array.BYTES_PER_ELEMENT;
   }
 
-  storeKey(slot: number, key: Key | undefined): void {
+  storeKey(slot: number, key: Key | string | undefined): void {
     this.keys ??= new Array(pageRows).fill(undefined);
     this.keys[slot] = key;
   }
@@ -137,7 +162,7 @@ export function slotOf(row: number): number {
  * One row for each job, numbered in the order of their offsets. The rows are columns of typed arrays, so that a million
  * jobs cost the garbage collector nothing. A page is freed with its last job.
  */
-export class JobRows<Key = unknown> {
+export class JobRows<Key extends NamedKey = NamedKey> {
   readonly #pages: (Page<Key> | undefined)[] = [];
   readonly #firstOffsets: number[] = [];
   /** The number of the first entry of `#pages`. */
@@ -183,6 +208,12 @@ export class JobRows<Key = unknown> {
     return (this.#pages[this.#indexOf(row)]?.state[slotOf(row)] ?? rowStates.gone) as RowState;
   }
 
+  /** Undefined for a row that is gone or uncommitted. */
+  shownStateOf(row: number): ShownState | undefined {
+    const state = shownStates[this.stateOf(row)];
+    return state !== undefined && this.has(row, rowFlags.cancelled) ? 'cancelled' : state;
+  }
+
   get(row: number, column: Column): number {
     return this.page(row)[column]?.[slotOf(row)] ?? 0;
   }
@@ -198,7 +229,14 @@ export class JobRows<Key = unknown> {
   }
 
   keyOf(row: number): Key | undefined {
-    return this.page(row).keys?.[slotOf(row)];
+    const key = this.page(row).keys?.[slotOf(row)];
+    return typeof key === 'string' ? undefined : key;
+  }
+
+  /** Unlike {@link keyOf}, it knows the key of a completed job too. */
+  keyNameOf(row: number): string | undefined {
+    const key = this.page(row).keys?.[slotOf(row)];
+    return typeof key === 'string' ? key : key?.name;
   }
 
   /** The offset at which the job was added. */

@@ -1,6 +1,8 @@
+import { AddIndex, fingerprintOf } from './add-index.ts';
 import { IdIndex } from './id-index.ts';
 import type { JobKey } from './job-key.ts';
-import { type Column, JobRows, type RowState, rowFlags, rowStates, slotOf } from './job-rows.ts';
+import { type Column, JobRows, type RowState, rowFlags, rowStates, type ShownState, slotOf } from './job-rows.ts';
+import { ListingIndex } from './listing-index.ts';
 import { RowHeap } from './row-heap.ts';
 import { hashNumber, RowIndex } from './row-index.ts';
 import { StartOrder } from './start-order.ts';
@@ -10,6 +12,7 @@ export interface NewRow {
   readonly batchOffset: number;
   readonly origin: number;
   readonly id: Uint8Array | undefined;
+  readonly addId?: Uint8Array | undefined;
   readonly timeMs: number;
   readonly logBytes: number;
   readonly sizeBytes: number;
@@ -23,6 +26,9 @@ export interface RowFeatures {
   readonly keyConcurrency: number;
   /** -1 for high, 0 for normal and 1 for low. */
   readonly priority: number;
+  readonly keepsId?: boolean;
+  /** The name of the job's schedule, if its runs must not overlap. */
+  readonly series?: Uint8Array | undefined;
 }
 
 /**
@@ -31,43 +37,75 @@ export interface RowFeatures {
  * Invariants:
  * 1. A delayed, failed or completed row is in the heap of its state, unless it is reserved. {@link order} has the waiting ones.
  * 2. A replaced row is active. It is removed when its lease ends.
+ * 3. A completed row that keeps its id is in {@link keptIds} instead, so that no limit evicts it.
  */
 export class JobTable {
   readonly rows: JobRows<JobKey> = new JobRows();
   readonly order: StartOrder = new StartOrder(this.rows);
   readonly ids: IdIndex;
+  readonly adds: AddIndex;
   readonly delayed: RowHeap = new RowHeap(this.rows);
   readonly failed: RowHeap = new RowHeap(this.rows);
   /** Ordered by expiry. */
   readonly completed: RowHeap = new RowHeap(this.rows);
+  readonly keptIds: RowHeap = new RowHeap(this.rows);
   readonly #heaps = [undefined, undefined, undefined, undefined, this.delayed, this.failed, this.completed];
   readonly #counts = [0, 0, 0, 0, 0, 0, 0];
   readonly #movedOrigins = new RowIndex();
   readonly #replaced = new Set<number>();
+  readonly #aborted = new Set<number>();
+  /** The serial schedules that have an active run, and the rows that were blocked for it. */
+  readonly #series = new Map<number, { active: number; readonly blocked: number[] }>();
+  /** By whether they are sorted by key. Each exists from the first request that needs it on. */
+  readonly #listings = new Map<boolean, ListingIndex>();
   readonly #seed: number;
   #rowCount = 0;
   #allBytes = 0;
   #completedBytes = 0;
+  #evictableJobs = 0;
+  #keptCancelled = 0;
+  #hasKeptIds = false;
   #blockedRows = 0;
 
   constructor(hashSeed: number) {
     this.#seed = hashSeed;
     this.ids = new IdIndex(this.rows, hashSeed);
+    this.adds = new AddIndex(this.rows, hashSeed);
   }
 
-  /** The number of unfinished and failed jobs. Completed ones never fill a queue. */
+  /** The number of jobs that fill the queue: unfinished and failed ones, and completed ones that keep their id. */
   get size(): number {
-    return this.#rowCount - this.count(rowStates.completed);
+    return this.#rowCount - this.#evictableJobs;
   }
 
-  /** The size of the unfinished and failed jobs. */
+  /** The size of those jobs. */
   get bytes(): number {
     return this.#allBytes - this.#completedBytes;
   }
 
-  /** The size of the completed jobs and their results. */
+  /** The number of the other completed jobs, and of the cancelled ones that are kept. */
+  get evictableJobs(): number {
+    return this.#evictableJobs;
+  }
+
+  /** The size of the evictable jobs and their results. */
   get completedBytes(): number {
     return this.#completedBytes;
+  }
+
+  /** False until a job asks to keep its id. */
+  get hasKeptIds(): boolean {
+    return this.#hasKeptIds;
+  }
+
+  /** The active rows whose jobs are cancelled. */
+  get aborted(): ReadonlySet<number> {
+    return this.#aborted;
+  }
+
+  /** The memory of the indexes that most queues lack. */
+  get indexBytes(): number {
+    return [...this.#listings.values()].reduce((sum, { memoryBytes }) => sum + memoryBytes, this.adds.memoryBytes);
   }
 
   /** The row with the lowest offset. */
@@ -79,11 +117,28 @@ export class JobTable {
     return this.#counts[state] ?? 0;
   }
 
+  countShown(state: ShownState): number {
+    if (state === 'cancelled') return this.#aborted.size + this.#keptCancelled;
+    const cancelled = state === 'active' ? this.#aborted.size : state === 'completed' ? this.#keptCancelled : 0;
+    return this.count(rowStates[state]) - cancelled;
+  }
+
+  /** Returns an index that the caller has to build to its end. */
+  openListing(isByKey: boolean): ListingIndex {
+    const index = this.#listings.get(isByKey) ?? new ListingIndex(this.rows, isByKey);
+    this.#listings.set(isByKey, index);
+    return index;
+  }
+
   get(row: number, column: Column): number {
     return this.rows.get(row, column);
   }
 
-  set(row: number, column: 'attempts' | 'crashes' | 'failureOffset' | 'outputOffset' | 'adder', value: number): void {
+  set(
+    row: number,
+    column: 'attempts' | 'crashes' | 'failureOffset' | 'outputOffset' | 'adder' | 'commitOffset',
+    value: number,
+  ): void {
     const page = this.rows.page(row);
     if (column === 'attempts' || column === 'crashes') page[column][slotOf(row)] = value;
     else page.store(column, slotOf(row), value);
@@ -92,6 +147,16 @@ export class JobTable {
   /** The offset at which the job was added. */
   originOf(row: number): number {
     return this.rows.originOf(row);
+  }
+
+  /** Orders jobs with an id by when they began to exist, which for those of a transaction is its commit. */
+  compareAdded(one: number, other: number): number {
+    const addedAt = (row: number): number => this.get(row, 'commitOffset') || this.originOf(row);
+    return addedAt(one) - addedAt(other) || this.originOf(one) - this.originOf(other);
+  }
+
+  keepsId(row: number): boolean {
+    return this.#hasKeptIds && this.get(row, 'keepsId') > 0 && !this.has(row, rowFlags.cancelled);
   }
 
   offsetOf(row: number): number {
@@ -131,7 +196,13 @@ export class JobTable {
     this.#rowCount++;
     this.#allBytes += job.sizeBytes;
     if (job.origin !== job.offset) this.#movedOrigins.add(hashNumber(job.origin, this.#seed), row);
+    if (job.addId !== undefined) this.adds.add(row, job.addId);
     if (features === undefined) return row;
+    if (features.keepsId) {
+      page.store('keepsId', slot, 1);
+      this.#hasKeptIds = true;
+    }
+    if (features.series !== undefined) page.store('series', slot, fingerprintOf(features.series)[0]);
     page.store('keepMs', slot, features.keepMs);
     this.order.add(row, features.priority, features.key, features.keyConcurrency);
     return row;
@@ -142,22 +213,70 @@ export class JobTable {
     const page = this.rows.page(row);
     const slot = slotOf(row);
     const before = page.state[slot] as RowState;
-    this.#heaps[before]?.remove(row);
+    this.#updateListings(row, 'remove');
+    this.#heapOf(row, before)?.remove(row);
     this.#counts[before] = this.count(before) - 1;
     this.#counts[state] = this.count(state) + 1;
-    if (before === rowStates.completed) this.#completedBytes -= page.sizeBytes[slot] ?? 0;
-    if (state === rowStates.completed) this.#completedBytes += page.sizeBytes[slot] ?? 0;
+    if (before === rowStates.completed) this.#countCompleted(row, -1);
+    if (this.#aborted.size > 0) this.#aborted.delete(row);
     if (this.#blockedRows > 0 && this.has(row, rowFlags.blocked)) this.#blockedRows--;
     page.state[slot] = state;
     page.flags[slot] = flags;
     if (timeMs !== undefined) page.timeMs[slot] = timeMs;
     this.order.change(row, before, state);
-    this.#heaps[state]?.add(row, state === rowStates.completed ? this.expiryOf(row) : (page.timeMs[slot] ?? 0));
+    if (state === rowStates.completed) this.#countCompleted(row, 1);
+    this.#heapOf(row, state)?.add(row, state === rowStates.completed ? this.expiryOf(row) : (page.timeMs[slot] ?? 0));
     this.ids.change(row, before, state);
-    if (this.#blockedRows === 0 || before !== rowStates.active) return;
-    for (const other of this.unfinishedWith(this.idOf(row)))
-      if (this.has(other, rowFlags.blocked) && !this.has(other, rowFlags.reserved))
-        this.setState(other, rowStates.waiting);
+    if (page.addIdLow !== undefined) this.adds.change(row, before, state);
+    this.#updateListings(row, 'add');
+    if (page.series !== undefined) this.#countRun(row, +(state === rowStates.active) - +(before === rowStates.active));
+    if (this.#blockedRows > 0 && before === rowStates.active) this.#unblock(this.unfinishedWith(this.idOf(row)));
+  }
+
+  #heapOf(row: number, state: RowState): RowHeap | undefined {
+    return state === rowStates.completed && this.keepsId(row) ? this.keptIds : this.#heaps[state];
+  }
+
+  #countCompleted(row: number, change: 1 | -1): void {
+    if (this.keepsId(row)) return;
+    this.#evictableJobs += change;
+    this.#completedBytes += change * this.get(row, 'sizeBytes');
+    if (this.has(row, rowFlags.cancelled)) this.#keptCancelled += change;
+  }
+
+  #countRun(row: number, change: number): void {
+    const name = this.get(row, 'series');
+    if (name === 0 || change === 0) return;
+    const series = this.#series.get(name) ?? { active: 0, blocked: [] };
+    this.#series.set(name, series);
+    series.active += change;
+    if (series.active > 0) return;
+    this.#series.delete(name);
+    this.#unblock(series.blocked.filter((each) => this.rows.stateOf(each) === rowStates.waiting));
+  }
+
+  #unblock(rows: readonly number[]): void {
+    for (const row of rows)
+      if (this.has(row, rowFlags.blocked) && !this.has(row, rowFlags.reserved)) this.setState(row, rowStates.waiting);
+  }
+
+  #updateListings(row: number, change: 'add' | 'remove'): void {
+    if (this.#listings.size > 0) for (const index of this.#listings.values()) index.update(row, change);
+  }
+
+  /** Marks an active job as cancelled. It occupies its key, and blocks the next job with its id, until its lease ends. */
+  abort(row: number, timeMs: number): void {
+    this.#updateListings(row, 'remove');
+    this.mark(row, rowFlags.cancelled);
+    this.rows.page(row).timeMs[slotOf(row)] = timeMs;
+    this.#aborted.add(row);
+    this.#updateListings(row, 'add');
+  }
+
+  /** Ends a cancelled job, and keeps its row if it has `keepMs`. */
+  cancel(row: number, timeMs: number): void {
+    if (this.get(row, 'keepMs') === 0) this.remove(row);
+    else this.setState(row, rowStates.completed, timeMs, rowFlags.cancelled);
   }
 
   /** Keeps the row of a job that has completed. */
@@ -192,24 +311,26 @@ export class JobTable {
     return this.#replaced.has(row);
   }
 
-  /** Returns the next row to start whose id no active row has. Those before it are blocked until that changes. */
+  /** Returns the next row to start whose id and series no active row has. Those before it are blocked until that changes. */
   nextWaiting(): number | undefined {
     for (;;) {
       const row = this.order.first;
       if (row === undefined) return undefined;
       const id = this.idOf(row);
       const twins = id.length === 0 ? [] : this.unfinishedWith(id);
-      if (!twins.some((other) => this.rows.stateOf(other) === rowStates.active)) return row;
+      const series = this.#series.size === 0 ? undefined : this.#series.get(this.get(row, 'series'));
+      if (series === undefined && !twins.some((other) => this.rows.stateOf(other) === rowStates.active)) return row;
       this.mark(row, rowFlags.blocked);
       this.#blockedRows++;
-      this.order.suspend(row);
+      series?.blocked.push(row);
+      this.order.block(row);
     }
   }
 
   /** Keeps workers, timers and other requests away from a row until its next change of state. */
   reserve(row: number): void {
     const state = this.rows.stateOf(row);
-    this.#heaps[state]?.remove(row);
+    this.#heapOf(row, state)?.remove(row);
     this.mark(row, rowFlags.reserved);
     if (state === rowStates.waiting || state === rowStates.delayed) this.order.suspend(row);
   }

@@ -6,6 +6,8 @@ import { type HeapPlace, RowHeap } from './row-heap.ts';
 
 /** Turns share a scale with due times. This step is exact for any of those, and keeps turns from running ahead of the clock. */
 const turnStep = 2 ** -10;
+/** A string without its characters. */
+const nameBytes = 16;
 
 /** A place in the order of all priorities. */
 export interface Horizon extends HeapPlace {
@@ -44,6 +46,9 @@ export class StartOrder {
   readonly #holds = new Map<number, number>();
   /** The rows that count in {@link JobKey.reservedDelayed}. */
   readonly #reservedDelayed = new Set<number>();
+  /** The rows that count in {@link JobKey.parked}. */
+  readonly #parked = new Set<number>();
+  #keptNameBytes = 0;
   #queueHolds = 0;
   #waitingKeys = 0;
   #keyBytes = 0;
@@ -102,6 +107,11 @@ export class StartOrder {
     return this.#keyBytes;
   }
 
+  /** An upper bound for the memory of the keys of completed jobs. */
+  get keptNameBytes(): number {
+    return this.#keptNameBytes;
+  }
+
   /** Stores the options of an uncommitted row. @param priority - as in its column */
   add(row: number, priority: number, keyBytes: Uint8Array | undefined, keyConcurrency: number): void {
     if (priority === 0 && keyBytes === undefined) return;
@@ -125,6 +135,7 @@ export class StartOrder {
       this.#changeKey(key, row, before, after);
       return;
     }
+    if (before === rowStates.completed) this.#releaseName(row);
     if (before === rowStates.waiting) this.#laneOf(row).remove(row);
     if (after !== rowStates.waiting) return;
     const lane = this.#laneOf(row);
@@ -133,7 +144,23 @@ export class StartOrder {
     lane.add(row, hasHeldQueue ? Math.min(place, lane.firstTimeMs) : place);
   }
 
-  /** Follows the flag `reserved` or `blocked` of a waiting or delayed row. Its key waits with it, so that its order is preserved. */
+  /** Follows the flag `blocked`. A job that need not run alone in its key lets later ones pass, as during a backoff. */
+  block(row: number): void {
+    const key = this.#rows.keyOf(row);
+    if (key === undefined || this.#rows.get(row, 'maxSiblings') === 0) {
+      this.suspend(row);
+      return;
+    }
+    this.#leaveLane(key);
+    this.#keyBytes -= key.memoryBytes;
+    key.removeWaiting(row);
+    key.parked++;
+    this.#parked.add(row);
+    this.#keyBytes += key.memoryBytes;
+    this.#enterLane(key);
+  }
+
+  /** Follows the flag `reserved` of a waiting or delayed row. Its key waits with it, so that its order is preserved. */
   suspend(row: number): void {
     const key = this.#rows.keyOf(row);
     const isWaiting = this.#rows.stateOf(row) === rowStates.waiting;
@@ -192,7 +219,8 @@ export class StartOrder {
     this.#keyBytes -= key.memoryBytes;
     if (key.waiting > 0) this.#waitingKeys--;
     if (before === rowStates.delayed && this.#reservedDelayed.delete(row)) key.reservedDelayed--;
-    if (before === rowStates.waiting) key.removeWaiting(row);
+    if (key.parked > 0 && this.#parked.delete(row)) key.parked--;
+    else if (before === rowStates.waiting) key.removeWaiting(row);
     if (after === rowStates.waiting) key.addWaiting(row);
     if (before === rowStates.active && --key.active === 0) this.#activeKeys.delete(key);
     if (after === rowStates.active) {
@@ -214,8 +242,17 @@ export class StartOrder {
     return key;
   }
 
-  #releaseKey(key: JobKey, row: number): void {
+  #releaseName(row: number): void {
+    const name = this.#rows.keyNameOf(row);
+    if (name === undefined) return;
     this.#rows.page(row).storeKey(slotOf(row), undefined);
+    this.#keptNameBytes -= nameBytes + name.length;
+  }
+
+  #releaseKey(key: JobKey, row: number): void {
+    const isKept = this.#rows.stateOf(row) === rowStates.completed;
+    this.#rows.page(row).storeKey(slotOf(row), isKept ? key.name : undefined);
+    if (isKept) this.#keptNameBytes += nameBytes + key.name.length;
     if (--key.jobs > 0) return;
     assert(key.waiting === 0 && key.active === 0 && key.holds === 0, 'a key without jobs has no state');
     this.#keys.delete(key.name);

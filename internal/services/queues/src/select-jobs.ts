@@ -1,0 +1,128 @@
+import { allJobStates, type allQueueActions, type manageQueue, parseJobRef, type RequestOf } from '@streambus/kafka';
+import type { LoadedQueue } from './queue.ts';
+import { fingerprintOf } from './table/add-index.ts';
+import { rowFlags, rowStates, type ShownState } from './table/job-rows.ts';
+import type { JobTable } from './table/job-table.ts';
+
+/** One request examines at most this many rows, however few of them match. */
+const maxExaminedRows = 50_000;
+
+export type JobAction = (typeof allQueueActions)[number];
+
+export interface JobRequest extends RequestOf<typeof manageQueue> {
+  /** False for the versions whose clients do not know that state. */
+  readonly showsCompleted: boolean;
+  /** Without it, a cancelled job is active until its lease ends, and then absent. */
+  readonly showsCancelled?: boolean;
+}
+
+export interface SelectedRows {
+  readonly rows: readonly number[];
+  /** Where the remaining rows begin; -1 if there are none. */
+  readonly nextOffset: number;
+}
+
+export function keyNameOf({ key }: JobRequest): string | undefined {
+  return key ? Buffer.from(key).toString('latin1') : undefined;
+}
+
+export function statesOf({ states }: JobRequest): readonly ShownState[] | undefined {
+  return states ? allJobStates.filter((_, index) => states & (1 << index)) : undefined;
+}
+
+export function namesOneJob({ id, addId = null }: JobRequest): boolean {
+  return id !== null || addId !== null;
+}
+
+/** The first rows from the request's offset on that pass its filters. @param state - applies unless it has `states` */
+export function firstRows(table: JobTable, state: ShownState, request: JobRequest, count: number): SelectedRows {
+  const states = statesOf(request) ?? [state];
+  const [only] = states.length === 1 ? states : [];
+  const matches = filterOf(table, request, states);
+  const rows: number[] = [];
+  let examined = 0;
+  for (const row of table.rows.from(request.fromOffset, only && only !== 'cancelled' ? rowStates[only] : undefined)) {
+    const isMatch = matches(row);
+    if (++examined > maxExaminedRows || (isMatch && rows.length === count))
+      return { rows, nextOffset: table.offsetOf(row) };
+    if (isMatch) rows.push(row);
+  }
+  return { rows, nextOffset: -1 };
+}
+
+/** The job that `get` shows. A worker asks by offset, because it does not know where a moved job was added. */
+export function rowsToGet(queue: LoadedQueue, request: JobRequest): number[] {
+  const { table } = queue.log.state;
+  const { id, addId, fromOffset } = request;
+  if (!namesOneJob(request)) return visibleRows(queue, request, [table.rows.at(fromOffset)]);
+  const rows = namedRows(queue, request).slice(0, 1);
+  return addId || parseJobRef(id ?? '') ? rows : rows.filter((row) => !table.has(row, rowFlags.superseded));
+}
+
+/** The jobs with the request's add id, id or ref that pass its filters. */
+export function namedRows(queue: LoadedQueue, request: JobRequest): number[] {
+  const { id, addId = null } = request;
+  const rows = addId === null ? rowsWith(queue, id ?? '', request) : rowsOfAdd(queue, addId, request);
+  return rows.filter(filterOf(queue.log.state.table, request, statesOf(request) ?? allJobStates));
+}
+
+function filterOf(table: JobTable, request: JobRequest, states: readonly ShownState[]): (row: number) => boolean {
+  const { showsCancelled, endedBeforeMs = Number.MAX_SAFE_INTEGER } = request;
+  const key = keyNameOf(request);
+  return (row) => {
+    const state = !showsCancelled && table.aborted.has(row) ? 'active' : table.rows.shownStateOf(row);
+    if (state === undefined || !states.includes(state)) return false;
+    if (key !== undefined && table.rows.keyNameOf(row) !== key) return false;
+    return endedBeforeMs === Number.MAX_SAFE_INTEGER || table.get(row, 'timeMs') < endedBeforeMs;
+  };
+}
+
+function rowsOfAdd(queue: LoadedQueue, addId: string, request: JobRequest): number[] {
+  const { table } = queue.log.state;
+  const { id } = request;
+  const hasId = (row: number): boolean => id === null || Buffer.from(id).equals(table.idOf(row));
+  return newestFirst(queue, request, table.adds.find(fingerprintOf(addId)).filter(hasId));
+}
+
+/**
+ * The jobs with an id or a ref. An id names its completed or cancelled job alone, unless it has unfinished ones. Otherwise
+ * it names those, and after them the one that failed last.
+ */
+function rowsWith(queue: LoadedQueue, id: string, request: JobRequest): number[] {
+  const { table } = queue.log.state;
+  const ref = parseJobRef(id);
+  if (ref !== undefined) {
+    const rows = ref.partition === request.partition ? visibleRows(queue, request, [table.addedAt(ref.offset)]) : [];
+    // Positions can be guessed, which would defeat random ids.
+    return request.isExact ? rows.filter((row) => table.idOf(row).length === 0) : rows;
+  }
+  const bytes = Buffer.from(id);
+  const unfinished = newestFirst(queue, request, table.unfinishedWith(bytes));
+  const isWanted = filterOf(table, request, statesOf(request) ?? allJobStates);
+  const completed = newestFirst(queue, request, table.ids.completedWith(bytes)).find(isWanted);
+  if (unfinished.length === 0 && completed !== undefined) return [completed];
+  return [...unfinished, ...visibleRows(queue, request, [table.ids.failedWith(bytes)])];
+}
+
+function newestFirst(queue: LoadedQueue, request: JobRequest, rows: readonly number[]): number[] {
+  const { table } = queue.log.state;
+  return visibleRows(queue, request, rows).sort(
+    (one, other) => +table.isReplaced(one) - +table.isReplaced(other) || table.compareAdded(other, one),
+  );
+}
+
+/** An expired job is hidden before its deletion is written. */
+function visibleRows(
+  { log, clock }: LoadedQueue,
+  request: JobRequest,
+  rows: readonly (number | undefined)[],
+): number[] {
+  const { table } = log.state;
+  return rows.filter((row): row is number => {
+    if (row === undefined) return false;
+    const state = table.rows.stateOf(row);
+    if (state !== rowStates.completed) return state !== rowStates.uncommitted;
+    const isShown = table.has(row, rowFlags.cancelled) ? request.showsCancelled : request.showsCompleted;
+    return isShown === true && table.expiryOf(row) > clock.wallTimeMs();
+  });
+}
