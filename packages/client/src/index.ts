@@ -15,11 +15,13 @@ export type {
   ResetPosition,
 } from './admin/groups.ts';
 export type { PartitionOffset, Position } from './admin/offsets.ts';
+export type { ResetEffect } from './admin/operations/finished-records.ts';
 export type { RetryFailedOptions } from './admin/operations/jobs.ts';
 export type { PartitionProgress } from './admin/operations/progress.ts';
 export type { Quota, QuotaEntity } from './admin/operations/quotas.ts';
 export type { NewReassignment, Reassignment } from './admin/operations/reassignments.ts';
 export type { PlannedOffset } from './admin/operations/reset.ts';
+export type { SelectableJobState } from './admin/operations/select-jobs.ts';
 export type { PasswordOptions, UserSummary } from './admin/operations/users.ts';
 export type { TopicRef } from './admin/topic-name.ts';
 export type { TopicOptions, TopicSummary } from './admin/topics.ts';
@@ -66,6 +68,7 @@ export type {
   PartitionStatus,
   RunningConsumer,
   RunningWorker,
+  SeekOptions,
   SeekTarget,
   WorkHandle,
 } from './handlers/consumer-handle.ts';
@@ -77,7 +80,17 @@ export type { SendOptions } from './producer/sending.ts';
 export type { GroupMember, GroupOffset } from './producer/transactions/commit-offsets.ts';
 export type { JobTransaction, Transaction } from './producer/transactions/transactional-producer.ts';
 export type { TransactionOptions } from './producer/transactions/transactions.ts';
+export { JobCancelledError } from './queues/job-cancelled-error.ts';
 export { JobResultError, type JobResultErrorCode } from './queues/job-result-error.ts';
+export {
+  type CountJobsOptions,
+  countJobs,
+  type JobPage,
+  type ListJobsOptions,
+  listJobs,
+  type RemoveJobsOptions,
+  removeJobs,
+} from './queues/job-selection.ts';
 export type {
   AddedJob,
   AddOptions,

@@ -24,6 +24,7 @@ export interface TopicView {
   readonly isInternal: boolean;
   readonly isQueue?: true;
   readonly hasJobFeatures?: true;
+  readonly hasJobControl?: true;
   readonly partitions: readonly PartitionView[];
 }
 
@@ -211,7 +212,16 @@ export class ClusterView {
     this.#errors.delete(topic);
   }
 
-  #applyTopic({ errorCode, name, topicId, isInternal, isQueue, hasJobFeatures, partitions }: TopicResponse): void {
+  #applyTopic({
+    errorCode,
+    name,
+    topicId,
+    isInternal,
+    isQueue,
+    hasJobFeatures,
+    hasJobControl,
+    partitions,
+  }: TopicResponse): void {
     if (name === null) return;
     if (errorCode === 0) this.#errors.delete(name);
     else this.#errors.set(name, errorCode);
@@ -233,7 +243,11 @@ export class ClusterView {
       this.#previousIds.set(name, known.id);
     }
     if (id !== undefined) this.#names.set(id, name);
-    const queue = { ...(isQueue && { isQueue }), ...(hasJobFeatures && { hasJobFeatures }) };
+    const queue = {
+      ...(isQueue && { isQueue }),
+      ...(hasJobFeatures && { hasJobFeatures }),
+      ...(hasJobControl && { hasJobControl }),
+    };
     this.#topics.set(name, { name, id, isInternal, ...queue, partitions: views });
   }
 }

@@ -9,7 +9,7 @@ export interface Attempt {
   readonly isLost: boolean;
   /**
    * Aborted when the result is no longer wanted: the record was lost to another member, or `handlerTimeoutMs` or the
-   * deadline of `close` has passed. A graceful close does not abort it.
+   * deadline of `close` has passed, or the job was cancelled with `abort`. A graceful close does not abort it.
    */
   readonly signal: AbortSignal;
 }

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { is, isObject, showValue } from '@streambus/runtime';
+import { is, isObject, type Rule, showValue } from '@streambus/runtime';
 import type { RetryFailedOptions } from '../admin/operations/jobs.ts';
 import { ClientError, invalid } from '../support/errors/client-error.ts';
 import type { ClientSettings } from '../support/options/connect-options.ts';
@@ -10,7 +10,12 @@ import { warnOrRefuse } from '../support/options/strict.ts';
 type Settings = Pick<ClientSettings, 'strict'>;
 
 /** Returns the signal among the last arguments of a call. Anything else there is reported, since it has no effect. */
-export function signalIn(settings: Settings, method: string, extra: readonly unknown[]): AbortSignal | undefined {
+export function signalIn(
+  settings: Settings,
+  method: string,
+  extra: readonly unknown[],
+  otherOption?: string,
+): AbortSignal | undefined {
   const [options, ...rest] = withoutIteration(extra);
   const report = (message: string): void => warnOrRefuse(settings, invalid(message), 'SB_IGNORED_ARGUMENT');
   if (rest.some((each) => each !== undefined)) report(`${method} of a queue takes no argument after its options`);
@@ -21,10 +26,28 @@ export function signalIn(settings: Settings, method: string, extra: readonly unk
   }
   refuseKey(`${method} of a queue does not select by key`, options);
   const { signal, ...others } = options as { readonly signal?: unknown };
-  for (const name of namesIn(others)) report(`${method} has no option ${name}; its only option is signal`);
+  const known = otherOption === undefined ? 'its only option is signal' : `its options are signal and ${otherOption}`;
+  for (const name of namesIn(others)) report(`${method} has no option ${name}; ${known}`);
   if (signal === undefined || is.signal[0](signal)) return signal as AbortSignal | undefined;
   report(`signal of ${method} is ${showValue(signal)}; it must be ${is.signal[1]}`);
   return undefined;
+}
+
+/** Like {@link signalIn}, for a call with one further option. @throws ClientError `CLIENT_INVALID` */
+export function signalAndOptionIn<Value>(
+  settings: Settings,
+  method: string,
+  extra: readonly unknown[],
+  [name, rule]: readonly [string, Rule],
+): readonly [AbortSignal | undefined, Value | undefined] {
+  const [options, ...rest] = extra;
+  const value: unknown = isObject(options) ? Reflect.get(options, name) : undefined;
+  // An AbortController is a valid argument, and its `abort` is a method.
+  if (!isObject(options) || value === undefined || typeof value === 'function')
+    return [signalIn(settings, method, extra, name), undefined];
+  check(`${name} of ${method}`, value, rule);
+  const others = { ...options, signal: Reflect.get(options, 'signal'), [name]: undefined };
+  return [signalIn({ strict: true }, method, [others, ...rest], name), value as Value];
 }
 
 /** Reports the arguments that a call ignores. @param rule - such as `pause takes no argument` */
@@ -71,7 +94,9 @@ function refuseKey(rule: string, argument: unknown): void {
       .join() !== 'key'
   )
     return;
-  throw invalid(`${rule}; the call with { key } has done nothing, because it would apply to every key`);
+  throw invalid(
+    `${rule}; the call with { key } has done nothing, because it would apply to every key; the functions listJobs, countJobs and removeJobs select by key`,
+  );
 }
 
 /** A further argument of `clear` probably selects some jobs, as in BullMQ's `clean`, and all would be deleted. */
@@ -81,7 +106,10 @@ export function checkClearArguments(settings: Settings, state: string, extra: re
   if (Array.isArray(extra[1]) && extra[1][extra[0] as number] === state) return;
   const filter = extra.find(maySelect);
   if (filter === undefined) reportExtra(settings, extra, rule);
-  else throw invalid(`${rule}; it has removed none, because a further argument is ${showValue(filter)}`);
+  else
+    throw invalid(
+      `${rule}; it has removed none, because a further argument is ${showValue(filter)}; the function removeJobs selects by key or age`,
+    );
 }
 
 function maySelect(argument: unknown): boolean {

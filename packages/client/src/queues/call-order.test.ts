@@ -37,3 +37,20 @@ it('sends a retry that follows a timeout at once', async () => {
     .catch(() => order.run('a', 'cancel', async () => 'cancelled'));
   expect(await retried).toBe('cancelled');
 });
+
+it('lets no add overtake a held add of its key, even past an aborted one', async () => {
+  const order = new CallOrder();
+  const [response, stop] = [defer<void>(), new AbortController()];
+  const started: string[] = [];
+  const add = (id: string, key: string, signal?: AbortSignal) =>
+    order.run(id, 'add', async () => started.push(id), signal, key);
+  const calls = [order.run('a', 'get', () => response.promise), add('a', 'acme')];
+  const aborted = add('b', 'acme', stop.signal);
+  calls.push(add('c', 'acme'), add('z', 'globex'));
+  stop.abort();
+  await expect(aborted).rejects.toMatchObject({ code: 'CLIENT_ABORTED' });
+  expect(started).toEqual(['z']);
+  response.resolve();
+  await Promise.all(calls);
+  expect([started, order.holds('acme')]).toEqual([['z', 'a', 'c'], false]);
+});

@@ -2,7 +2,7 @@ import { abortedError } from '../producer/topic-sender.ts';
 import { asNeverSent, ClientError } from '../support/errors/client-error.ts';
 import { onAbort } from '../support/options/on-abort.ts';
 
-export type CallKind = 'add' | 'get' | 'cancel' | 'promote' | 'schedule' | 'unschedule';
+export type CallKind = 'add' | 'get' | 'cancel' | 'abort' | 'remove' | 'promote' | 'schedule' | 'unschedule';
 
 /** Resolves when some calls have ended; with the error of one that the cluster did not respond to. */
 type Ended = Promise<ClientError | undefined>;
@@ -16,7 +16,9 @@ interface CallGroup {
 
 /** Applies the calls for one job id or schedule in the order in which they were made. Adds and other calls use different connections. */
 export class CallOrder {
-  readonly #last = new Map<string, CallGroup>();
+  readonly #last = new Map<string | symbol, CallGroup>();
+  /** By job key: resolves when its held adds have started. Later adds of the key must not overtake them. */
+  readonly #heldKeys = new Map<string, Promise<unknown>>();
   readonly #heldAdds = new Set<Promise<unknown>>();
 
   /** The adds that wait for another call. Each promise resolves when its add has started or failed. */
@@ -24,17 +26,35 @@ export class CallOrder {
     return [...this.#heldAdds];
   }
 
-  /** @param signal - ends the wait for earlier calls */
-  run<Result>(id: string, kind: CallKind, call: () => Promise<Result>, signal?: AbortSignal): Promise<Result> {
+  /** Whether an add of this job key has to wait, even without an id. */
+  holds(key: string | undefined): boolean {
+    return key !== undefined && this.#heldKeys.has(key);
+  }
+
+  /**
+   * @param signal - ends the wait for earlier calls
+   * @param key - the job key of an add
+   */
+  run<Result>(
+    id: string | symbol,
+    kind: CallKind,
+    call: () => Promise<Result>,
+    signal?: AbortSignal,
+    key?: string,
+  ): Promise<Result> {
     const previous = this.#last.get(id);
     // Two updates of a schedule are not alike, and nothing else orders them.
-    const turn = previous?.kind === kind && kind !== 'schedule' ? previous.turn : previous?.ended;
+    const turnOfId = previous?.kind === kind && kind !== 'schedule' ? previous.turn : previous?.ended;
+    const turnOfKey = key === undefined ? undefined : this.#heldKeys.get(key);
+    const turn = turnOfKey?.then(() => turnOfId) ?? turnOfId;
     const start = turn && waitFor(turn, signal);
     // During an outage, the calls would otherwise time out one after another.
     const result = start?.then((outage) => (outage ? Promise.reject(asNeverSent(outage)) : call())) ?? call();
     if (start !== undefined && kind === 'add') {
       const held: Promise<unknown> = start.then(() => this.#heldAdds.delete(held));
       this.#heldAdds.add(held);
+      // An aborted add ends its wait before the earlier ones have started.
+      if (key !== undefined) this.#holdKey(key, Promise.all([turnOfKey, start]));
     }
     const ended: Ended = result
       .then(() => undefined, outageOf)
@@ -47,6 +67,11 @@ export class CallOrder {
     // A caller that reacts to the result finds the id free, and a rejection that it ignores is still reported.
     const ordered = () => ended.then(() => result);
     return signal === undefined ? ordered() : result.then(ordered);
+  }
+
+  #holdKey(key: string, started: Promise<unknown>): void {
+    this.#heldKeys.set(key, started);
+    void started.then(() => this.#heldKeys.get(key) === started && this.#heldKeys.delete(key));
   }
 }
 

@@ -1,5 +1,7 @@
-import { backoffMs, delay, fallbackTo, is, showValue, warnOnce } from '@streambus/runtime';
+import { jobRef } from '@streambus/kafka';
+import { fallbackTo, is, showValue, warnOnce } from '@streambus/runtime';
 import {
+  abortNamedJob,
   cancelJobs,
   cancelNamedJob,
   deleteCompletedJobs,
@@ -15,9 +17,8 @@ import {
 import { describeQueue, setQueuePaused, setQueueRateLimit } from '../admin/operations/queues.ts';
 import type { AdminTransport } from '../admin/operations/transport.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
-import { reportUnconfirmed } from '../cluster/unconfirmed.ts';
-import { isUnconfirmed } from '../connection/watched-connection.ts';
 import type { ExactWorkHandle } from '../handlers/consumer-handle.ts';
+import { RecordSequence } from '../producer/sequence.ts';
 import { abortedError } from '../producer/topic-sender.ts';
 import { type PreparedJob, registerQueue } from '../producer/transactions/transactional-jobs.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
@@ -25,13 +26,23 @@ import type { StandardSchema } from '../records/topics/standard-schema.ts';
 import { type ClientError, invalid, isTopicMissing } from '../support/errors/client-error.ts';
 import { check } from '../support/options/schemas.ts';
 import { warnOrRefuse } from '../support/options/strict.ts';
-import { abortable, checkClearArguments, reportExtra, retryOptionsIn, signalIn } from './call-options.ts';
+import { awaitEnd } from './await-job.ts';
+import {
+  abortable,
+  checkClearArguments,
+  reportExtra,
+  retryOptionsIn,
+  signalAndOptionIn,
+  signalIn,
+} from './call-options.ts';
 import type { CallOrder } from './call-order.ts';
+import type { DeferredAdd, ExpectedJobs } from './expected-jobs.ts';
 import { JobData } from './job-data.ts';
 import { checkJobFeature, checkJobFeatures, type QueueLookup } from './job-features.ts';
 import { headersOf, type QueueRetryOptions } from './job-headers.ts';
+import { registerSelectable } from './job-selection.ts';
 import type { JobSender } from './job-sender.ts';
-import { hasResult, statusOf } from './job-status.ts';
+import { resultOf, statusOf } from './job-status.ts';
 import type { JobTransport } from './job-transport.ts';
 import type {
   AddedJob,
@@ -40,6 +51,7 @@ import type {
   ExactFailedJob,
   ExactJobStatus,
   ExactQueuedJob,
+  GetJobOptions,
   JobCounts,
   JobOptions,
   JobPriority,
@@ -57,13 +69,12 @@ import type {
   StartedJobHandler,
 } from './queue.ts';
 import { QueueCalls } from './queue-calls.ts';
-import { checkAddArguments, jobOptionsOf, readRateLimit, readResultOptions } from './queue-options.ts';
+import { checkAddArguments, jobKey, jobOptionsOf, readRateLimit, readResultOptions } from './queue-options.ts';
 import { QueueSchedules } from './queue-schedules.ts';
 import { type ConsumerStarter, startWorker } from './start-worker.ts';
 
 /** Bounds the memory of one listing. */
 const maxRememberedRefs = 500_000;
-const resultPollBounds = { minMs: 20, maxMs: 500 };
 const clearableStates: readonly string[] = ['waiting', 'delayed', 'failed', 'completed'];
 
 export interface ClusterQueueDependencies extends QueueLookup {
@@ -71,6 +82,7 @@ export interface ClusterQueueDependencies extends QueueLookup {
   readonly sender: JobSender;
   readonly jobTransport: JobTransport;
   readonly order: CallOrder;
+  readonly expected: ExpectedJobs;
   /** The latest options with settings for a new queue that any object for this queue was given. */
   creationOptions(): QueueOptions<never, unknown> | undefined;
 }
@@ -84,6 +96,7 @@ export class ClusterQueue implements QueueWithResults {
   /** Read by the outbox, together with the two above. */
   readonly retryScope: QueueRetryOptions['retryScope'];
   readonly keepMs: number | undefined;
+  readonly keepId: boolean | undefined;
   readonly key: string | undefined;
   readonly keyConcurrency: number | undefined;
   readonly priority: JobPriority | undefined;
@@ -96,15 +109,16 @@ export class ClusterQueue implements QueueWithResults {
   constructor(name: string, options: QueueOptions<never, unknown>, dependencies: ClusterQueueDependencies) {
     this.name = name;
     this.schema = options.schema;
-    const { attempts, backoff, retryScope, keepMs, key, keyConcurrency, priority } = options;
+    const { attempts, backoff, retryScope, keepMs, keepId, key, keyConcurrency, priority } = options;
     this.attempts = attempts;
     this.backoff = backoff;
     this.retryScope = retryScope;
     this.keepMs = keepMs;
+    this.keepId = keepId;
     this.key = key;
     this.keyConcurrency = keyConcurrency;
     this.priority = priority;
-    this.#defaults = { attempts, backoff, retryScope, keepMs, key, keyConcurrency, priority };
+    this.#defaults = { attempts, backoff, retryScope, keepMs, keepId, key, keyConcurrency, priority };
     this.#dependencies = dependencies;
     this.#data = new JobData(dependencies.link, name, options.schema);
     this.#calls = new QueueCalls(name, dependencies);
@@ -114,6 +128,7 @@ export class ClusterQueue implements QueueWithResults {
       defaults: this.#defaults,
     });
     registerQueue(this, this.#prepareForTransaction.bind(this));
+    registerSelectable(this, { calls: this.#calls, toJob: (stored) => this.#toJob(stored) });
   }
 
   /** Read by the outbox, whose relay may have another client. */
@@ -124,17 +139,36 @@ export class ClusterQueue implements QueueWithResults {
   add(data: unknown, options?: AddOptions, extra?: unknown): Promise<AddedJob> {
     try {
       checkAddArguments(data, options, extra);
-      const { id, signal } = options ?? {};
+      const { id, signal, key = this.key } = options ?? {};
       if (signal?.aborted) throw abortedError(signal, 'rejected');
       const record = this.#toRecord(data, options ?? {});
-      const { sender, order } = this.#dependencies;
-      if (id === undefined) return sender.add(id, record, signal);
+      const { sender, order, expected } = this.#dependencies;
+      if (id !== undefined) expected.forget(id);
+      else if (!order.holds(key)) return sender.add(id, record, signal);
       // The schema may refuse the job before its turn. The sender reports that.
       if (record instanceof Promise) record.catch(fallbackTo(undefined));
-      return order.run(id, 'add', () => sender.add(id, record, signal), signal);
+      return order.run(id ?? Symbol(), 'add', () => sender.add(id, record, signal), signal, key);
     } catch (thrown) {
       return Promise.reject(thrown);
     }
+  }
+
+  /**
+   * Used by the outbox's relay. Returns an `add` that sends no job after an earlier one has failed. It does not wait for
+   * the application's calls with the same id, because later jobs would overtake it.
+   */
+  openSequence(): (data: unknown, options: AddOptions) => Promise<AddedJob> {
+    const sequence = new RecordSequence();
+    return (data, options) => {
+      const place = sequence.nextPlace();
+      try {
+        checkAddArguments(data, options, undefined);
+        return this.#dependencies.sender.add(options.id, this.#toRecord(data, options), undefined, place);
+      } catch (thrown) {
+        place.fail();
+        return Promise.reject(thrown);
+      }
+    };
   }
 
   #prepareForTransaction(
@@ -148,13 +182,15 @@ export class ClusterQueue implements QueueWithResults {
     if (link !== this.#dependencies.link)
       throw invalid(`the queue ${this.name} belongs to another client; open it with the client of the transaction`);
     checkAddArguments(data, options, extra);
-    const { id, signal } = options ?? {};
+    const { id, signal, keepMs, replace } = options ?? {};
     if (signal !== undefined)
       throw invalid('add of a transaction has no option signal; throw to abort the transaction');
     const record = Promise.all([this.#toRecord(data, options ?? {}), ensure()]).then(([encoded]) => encoded);
     const confirm: PreparedJob['confirm'] = async (sent) => {
       try {
-        return { id: sender.confirm(id, await sent).id };
+        const stored = await sent;
+        this.expectJob({ id, keepMs, replace, position: jobRef(stored.partition, stored.offset) });
+        return { id: sender.confirm(id, stored).id };
       } catch (thrown) {
         // The next transaction creates the queue again.
         if (isTopicMissing(thrown)) forceLookup();
@@ -176,7 +212,9 @@ export class ClusterQueue implements QueueWithResults {
   }
 
   async cancel(id: string, ...rest: unknown[]): Promise<'cancelled' | 'active' | 'not-found'> {
-    const signal = this.#signalIn('cancel', rest);
+    const { settings } = this.#dependencies.link;
+    const [signal, abort] = signalAndOptionIn<boolean>(settings, 'cancel', rest, ['abort', is.boolean]);
+    if (abort) return await this.#calls.callInOrder(id, 'abort', abortNamedJob, signal);
     return await this.#calls.callInOrder(id, 'cancel', cancelNamedJob, signal);
   }
 
@@ -185,32 +223,39 @@ export class ClusterQueue implements QueueWithResults {
     return await this.#calls.callInOrder(id, 'promote', promoteNamedJob, signal);
   }
 
-  get(id: string, options?: QueueCallOptions): Promise<ExactJobStatus | undefined>;
+  get(id: string, options?: GetJobOptions): Promise<ExactJobStatus | undefined>;
   get(id: string): Promise<ExactQueuedJob | undefined>;
   async get(id: string, ...rest: unknown[]): Promise<ExactJobStatus | undefined> {
-    return await this.#get(id, this.#signalIn('get', rest));
+    const [signal, addId] = signalAndOptionIn<string>(this.#dependencies.link.settings, 'get', rest, ['addId', jobKey]);
+    const stored = await this.#get(id, { signal, addId });
+    return stored && this.#toJob(stored);
   }
 
-  async #get(id: string, signal: AbortSignal | undefined): Promise<ExactJobStatus | undefined> {
-    const stored = await this.#calls.callInOrder(id, 'get', getNamedJob, signal);
-    return stored && this.#toJob(stored);
+  #get(id: string, { signal, addId }: GetJobOptions): Promise<StoredJob | undefined> {
+    return this.#calls.callInOrder(
+      id,
+      'get',
+      (transport, name, job) => getNamedJob(transport, name, job, addId),
+      signal,
+    );
   }
 
   async result(id: string, options: ResultOptions = {}): Promise<unknown> {
     check('the id of result', id, is.nonEmptyString);
-    const { signal, waitForJobMs = 0 } = readResultOptions(options);
-    const { clock } = this.#dependencies.link.ports;
-    let mayBeMissingUntilMs = clock.monotonicMs() + waitForJobMs;
-    const poll = async (): Promise<unknown> => {
+    const own = readResultOptions(options);
+    const { link, expected } = this.#dependencies;
+    const awaited = { queue: this.name, id, expected: expected.get(id), read: () => this.#get(id, own) };
+    return await abortable(own.signal, `result of the queue ${this.name}`, 'rejected', async () => {
       await checkJobFeature(this.#dependencies, this.name, 'result');
-      for (let polls = 1; ; polls++) {
-        const job = await this.#get(id, signal);
-        if (job !== undefined) mayBeMissingUntilMs = Number.NEGATIVE_INFINITY;
-        if (clock.monotonicMs() >= mayBeMissingUntilMs && hasResult(job, id, this.name)) return job?.result;
-        await delay(clock, backoffMs(polls, resultPollBounds), signal);
-      }
-    };
-    return await abortable(signal, `result of the queue ${this.name}`, 'rejected', poll);
+      return resultOf(this.#toJob(await awaitEnd(link.ports.clock, awaited, own)), id, this.name);
+    });
+  }
+
+  /** Called for an add whose job does not exist yet, also by the outbox. Only a kept job has a result. */
+  expectJob(add: AddOptions & DeferredAdd): void {
+    if (add.id === undefined) return;
+    if (add.keepMs ?? this.keepMs) this.#dependencies.expected.expect(add.id, add);
+    else this.#dependencies.expected.forget(add.id);
   }
 
   work(first: QueueWorkOptions | StartedJobHandler, second?: QueueWorkOptions | StartedJobHandler): ExactWorkHandle {
@@ -240,8 +285,8 @@ export class ClusterQueue implements QueueWithResults {
   }
 
   async #status(signal: AbortSignal | undefined): Promise<QueueStatus> {
-    const describe = (transport: AdminTransport) => describeQueue(this.#reportingUnconfirmed(transport), this.name);
-    const { counts, isPaused, rateLimit, heldUntilMs } = await this.#calls.read('describe', describe, signal);
+    const describe = (transport: AdminTransport) => describeQueue(transport, this.name);
+    const { counts, isPaused, rateLimit, heldUntilMs } = await this.#calls.readState('describe', describe, signal);
     return { counts, isPaused, rateLimit, ...(heldUntilMs ? { heldUntil: new Date(heldUntilMs) } : {}) };
   }
 
@@ -266,9 +311,9 @@ export class ClusterQueue implements QueueWithResults {
     let cursor: string | undefined;
     do {
       const options = { state, cursor };
-      const page = await this.#calls.read(
+      const page = await this.#calls.readState(
         'list the jobs of',
-        (transport) => listJobs(this.#reportingUnconfirmed(transport), this.name, options),
+        (transport) => listJobs(transport, this.name, options),
         signal,
       );
       for (const stored of page.jobs) {
@@ -328,18 +373,6 @@ export class ClusterQueue implements QueueWithResults {
     );
   }
 
-  /** ManageQueue cannot mark a response as unconfirmed, but the metadata that names a replaced leader is marked. */
-  #reportingUnconfirmed(transport: AdminTransport): AdminTransport {
-    return {
-      call: async (target, api, request, options) => {
-        const response = await transport.call(target, api, request, options);
-        if (isUnconfirmed(response))
-          reportUnconfirmed(this.#dependencies.link, `the state of the queue ${this.name} may be out of date`);
-        return response;
-      },
-    };
-  }
-
   #signalIn(method: string, rest: readonly unknown[]): AbortSignal | undefined {
     return rest.length === 0 ? undefined : signalIn(this.#dependencies.link.settings, method, rest);
   }
@@ -350,7 +383,7 @@ export class ClusterQueue implements QueueWithResults {
 
   #toJob(stored: StoredJob): ExactJobStatus | ExactFailedJob {
     const { ref, state, addedMs, failedMs } = stored;
-    const job = statusOf(stored, this.name);
+    const job = statusOf(stored, this.name, this.#defaults);
     if (state !== 'failed') return job;
     return {
       ...job,
@@ -359,7 +392,9 @@ export class ClusterQueue implements QueueWithResults {
       ...(stored.isSuperseded && { isSuperseded: true }),
       error: job.error ?? { name: 'Error', message: 'the worker has reported no error', stack: undefined },
       // Cached metadata may be that of a deleted queue, whose refs would then name the jobs of its successor.
-      retry: () => this.#calls.callForJob('retry a job of', (_, uncached) => retryJob(uncached, this.name, ref)),
+      ...(stored.cancelledMs === undefined && {
+        retry: () => this.#calls.callForJob('retry a job of', (_, uncached) => retryJob(uncached, this.name, ref)),
+      }),
       delete: () =>
         this.#calls.callForJob('delete a job of', (_, uncached) => deleteFailedJob(uncached, this.name, ref)),
     };

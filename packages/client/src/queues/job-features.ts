@@ -18,10 +18,12 @@ export interface QueueLookup {
  * @returns undefined if that is known. The promise rejects with `CLIENT_UNSUPPORTED` or `CLIENT_INVALID`
  */
 export function checkJobFeatures(lookup: QueueLookup, name: string, options: JobOptions): Promise<void> | undefined {
-  const { keepMs, key, priority } = options;
+  const { keepMs, keepId, key, priority } = options;
   if ((keepMs ?? key ?? priority) === undefined) return undefined;
   const feature = key !== undefined ? 'key' : keepMs !== undefined ? 'keepMs' : 'priority';
-  return checkJobFeature(lookup, name, feature);
+  const checked = checkJobFeature(lookup, name, feature);
+  if (!keepId) return checked;
+  return checked?.then(() => checkJobFeature(lookup, name, 'keepId')) ?? checkJobFeature(lookup, name, 'keepId');
 }
 
 /** The same for one option or method. */
@@ -31,6 +33,7 @@ export function checkJobFeature(lookup: QueueLookup, name: string, feature: stri
 
 function isSupported({ view }: ClusterLink, name: string, feature: string): boolean {
   const topic = view.topic(name);
+  if (feature === 'keepId') return topic?.hasJobControl === true;
   return topic?.hasJobFeatures === true && (feature !== 'key' || topic.partitions.length === 1);
 }
 
@@ -46,6 +49,7 @@ async function verify({ link, ensure, forceLookup }: QueueLookup, name: string, 
       throw thrown instanceof ClientError ? asNeverSent(thrown) : thrown;
     });
   if (isSupported(link, name, feature)) return;
+  if (feature === 'keepId') throw unsupportedJobFeature(name, feature, 19);
   const topic = link.view.topic(name);
   if (!topic?.hasJobFeatures) throw unsupportedJobFeature(name, feature);
   throw invalid(`the queue ${name} has ${topic.partitions.length} partitions; jobs with a key need a queue with one`);

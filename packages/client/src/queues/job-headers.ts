@@ -1,6 +1,7 @@
 import { jobHeaders, jobPriorities, type RecordHeader } from '@streambus/kafka';
 import { backoffMs, type Random } from '@streambus/runtime';
 import type { ShareRecord } from '../consumer/share/share-record.ts';
+import { invalid } from '../support/errors/client-error.ts';
 import type { AddOptions, JobOptions, JobRetryOptions, JobTimes, QueueOptions, ScheduleOptions } from './queue.ts';
 import { attemptsLimit, jobOptionsOf, latestUnixMs, longestBackoffMs } from './queue-options.ts';
 
@@ -30,7 +31,7 @@ type Header = readonly [name: string, value: string];
  * The headers that carry the options of a job.
  *
  * @param queue - the options of the queue that adds it
- * @throws ClientError `CLIENT_INVALID` for `keyConcurrency` without a key
+ * @throws ClientError `CLIENT_INVALID` for `keyConcurrency` without a key, and `keepId` or `addId` without an id
  */
 export function headersOf(options: AddOptions, queue: QueueRetryOptions & JobOptions = {}): Header[] {
   const defaults = queue.retryScope === 'workers' ? {} : queue;
@@ -40,6 +41,9 @@ export function headersOf(options: AddOptions, queue: QueueRetryOptions & JobOpt
     if (value !== undefined) headers.push([name, String(Math.ceil(value))]);
   };
   if (id !== undefined) headers.push([jobHeaders.id, id]);
+  else if (options.keepId || options.addId !== undefined)
+    throw invalid(`${options.keepId ? 'keepId' : 'addId'} needs the option id`);
+  if (options.addId !== undefined) headers.push([jobHeaders.addId, options.addId]);
   if (replace) headers.push([jobHeaders.replace, 'true']);
   addNumber(jobHeaders.delayMs, delayMs || undefined);
   addNumber(jobHeaders.deliverAt, typeof runAt === 'object' ? runAt.getTime() : runAt);
@@ -47,8 +51,9 @@ export function headersOf(options: AddOptions, queue: QueueRetryOptions & JobOpt
   addNumber(backoffHeaders.initialMs, backoff?.initialMs);
   addNumber(backoffHeaders.maxMs, backoff?.maxMs);
   if (backoff?.jitter !== undefined) headers.push([backoffHeaders.jitter, backoff.jitter.toFixed(3)]);
-  const { keepMs, key, keyConcurrency, priority } = jobOptionsOf(options, queue);
+  const { keepMs, keepId, key, keyConcurrency, priority } = jobOptionsOf(options, queue);
   addNumber(jobHeaders.keepMs, keepMs);
+  if (keepId && id !== undefined) headers.push([jobHeaders.keepId, 'true']);
   if (key !== undefined) headers.push([jobHeaders.key, key]);
   addNumber(jobHeaders.keyConcurrency, keyConcurrency === 1 ? undefined : keyConcurrency);
   if (priority !== undefined) headers.push([jobHeaders.priority, priority]);
@@ -59,7 +64,7 @@ export function headersOf(options: AddOptions, queue: QueueRetryOptions & JobOpt
 }
 
 /** @param worker - the options of the worker's queue object */
-export function maxAttemptsOf(record: ShareRecord, worker: QueueRetryOptions): number {
+export function maxAttemptsOf(record: WithHeaders, worker: QueueRetryOptions): number {
   const { attempts = defaultAttempts } = worker;
   if (ignores(worker, record, 'attempts')) return attempts;
   return Math.floor(numberIn(record, jobHeaders.attempts, attemptsLimit) ?? 0) || attempts;
@@ -83,7 +88,7 @@ export function dependsOnRetryScope(record: ShareRecord, worker: QueueRetryOptio
   return !isSameBackoff || maxAttemptsOf(record, worker) !== maxAttemptsOf(record, scoped);
 }
 
-function ignores(worker: QueueRetryOptions, record: ShareRecord, name: keyof JobRetryOptions): boolean {
+function ignores(worker: QueueRetryOptions, record: WithHeaders, name: keyof JobRetryOptions): boolean {
   return worker.retryScope === 'workers' && lastHeader(record, inheritedHeader)?.split(',').includes(name) === true;
 }
 
@@ -105,6 +110,7 @@ export function scheduleOptionsOf(schedule: WithHeaders): ScheduleOptions {
   const options = {
     id: lastHeader(schedule, jobHeaders.id),
     keepMs: numberIn(schedule, jobHeaders.keepMs, Number.MAX_SAFE_INTEGER),
+    keepId: lastHeader(schedule, jobHeaders.keepId) === 'true' || undefined,
     key: lastHeader(schedule, jobHeaders.key),
     keyConcurrency: numberIn(schedule, jobHeaders.keyConcurrency, Number.MAX_SAFE_INTEGER),
     priority: jobPriorities.find((each) => each === lastHeader(schedule, jobHeaders.priority)),

@@ -22,6 +22,19 @@ export function encodeOutput(kind: OutputKind, job: Pick<Job, 'id' | 'queue'>, v
   throw new ClientError('CLIENT_TOO_LARGE', message);
 }
 
+/** Encodes a result whose only flaw is numbers that JSON lacks, with null in their place. @returns null for any other */
+export function salvageResult(result: unknown): Buffer | null {
+  try {
+    const text = JSON.stringify(result, (name, value) =>
+      typeof value === 'number' ? value : refuseOpaque(name, value),
+    );
+    return text !== undefined && Buffer.byteLength(text) <= maxBytes.result ? Buffer.from(text) : null;
+  } catch {
+    // The caller has the reason from `encodeOutput`.
+    return null;
+  }
+}
+
 function stringify(value: unknown): string {
   const text = JSON.stringify(value);
   if (text === undefined) throw new TypeError(`its type is ${typeof value}`);

@@ -9,6 +9,7 @@ import { type Topic, topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { NonRetryableError, RetryAfter } from '../support/errors/handler-errors.ts';
 import { isThenable, messageOf } from '../support/options/callbacks.ts';
+import { CancellationWatch } from './cancellation-watch.ts';
 import type { JobData } from './job-data.ts';
 import { encodeFailure } from './job-failure.ts';
 import {
@@ -21,7 +22,7 @@ import {
   scheduleOf,
   timesOf,
 } from './job-headers.ts';
-import { encodeOutput } from './job-output.ts';
+import { encodeOutput, salvageResult } from './job-output.ts';
 import { ProgressAttempt } from './job-progress.ts';
 import { resultNotKept } from './job-status.ts';
 import type { ExactQueueWorkOptions, StartedJob, StartedJobHandler } from './queue.ts';
@@ -56,16 +57,19 @@ export class JobProcessor implements Processor {
   readonly #dependencies: JobProcessorDependencies;
   readonly #host: ProcessorHost;
   readonly #topic: Topic;
+  readonly #cancellations: CancellationWatch;
   readonly #wantsNotices = wantsUpgradeNotices();
 
   constructor(dependencies: JobProcessorDependencies, host: ProcessorHost) {
     this.#dependencies = dependencies;
     this.#host = host;
     this.#topic = topic(dependencies.queue);
+    this.#cancellations = new CancellationWatch(dependencies.runner.link, host.worker.inProgress, host.abandoned);
   }
 
   async process(delivery: Delivery): Promise<void> {
     const job = this.#toJob(delivery);
+    this.#cancellations.start();
     let isDecoded = false;
     let attempt: ProgressAttempt | undefined;
     try {
@@ -78,15 +82,16 @@ export class JobProcessor implements Processor {
       if (delivery.hasProgress && !(await this.#loadProgress(delivery, job))) return;
       // The lock can end while the schema runs, or while another handler blocks the event loop. The job may have been
       // cancelled since.
-      if (!delivery.isLocked || this.#host.worker.mustHandBack(delivery)) {
+      if (!delivery.isLocked || delivery.cancellation || this.#host.worker.mustHandBack(delivery)) {
         this.#host.worker.finish(delivery);
         delivery.handBack();
         return;
       }
-      attempt = new ProgressAttempt(delivery, job, this.#dependencies.runner.link.ports.clock);
+      attempt = new ProgressAttempt(delivery, job, this.#dependencies.runner);
       const result = await this.#run(delivery, job, attempt);
       const writing = attempt.end();
       if (writing !== undefined) await writing;
+      if (delivery.cancellation) throw delivery.cancellation;
       // The runner has awaited the promises in an array.
       if (result !== undefined && isKept(delivery))
         this.#attachResult(delivery, job, hasPromises(result) ? await Promise.all(result) : result);
@@ -146,7 +151,7 @@ export class JobProcessor implements Processor {
     try {
       delivery.acceptance = { output: encodeOutput('result', job, result) };
     } catch (cause) {
-      delivery.acceptance = { failure: encodeFailure(cause) };
+      delivery.acceptance = { failure: encodeFailure(cause), output: salvageResult(result) };
       this.#dependencies.runner.report(resultNotKept(messageOf(cause), { cause }), job);
     }
   }
@@ -168,8 +173,8 @@ export class JobProcessor implements Processor {
   #fail(delivery: Delivery, job: StartedJob, thrown: unknown, isInvalid: boolean): void {
     const { retry, runner } = this.#dependencies;
     this.#host.worker.finish(delivery);
-    // The handler of a lost job has probably only obeyed its signal.
-    if (delivery.isLost) delivery.handBack();
+    // The handler of a lost or cancelled job has probably only obeyed its signal. Any acknowledgement ends the latter.
+    if (delivery.isLost || delivery.cancellation) delivery.handBack();
     else if (thrown instanceof RetryAfter) this.#postpone(delivery, job, thrown);
     else {
       if (this.#wantsNotices && dependsOnRetryScope(delivery, retry))

@@ -1,30 +1,39 @@
-import { type Clock, type Deferred, defer, delay } from '@streambus/runtime';
+import { type Clock, type Deferred, defer, delay, toError } from '@streambus/runtime';
 import { unsupportedJobFeature } from '../admin/operations/queues.ts';
 import { type Delivery, DeliveryAttempt } from '../consumer/share/delivery.ts';
+import type { Runner } from '../handlers/runner.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { messageOf } from '../support/options/callbacks.ts';
 import { encodeOutput } from './job-output.ts';
 import type { Job, JobAttempt } from './queue.ts';
 
-/** Each write goes to the disks of the cluster. */
+/** Each write goes to the disks of the cluster, so values that the handler does not await are combined for this long. */
 const minIntervalMs = 100;
 
 /** The context of a job's handler. It writes the attempt's progress, one value at a time. */
 export class ProgressAttempt extends DeliveryAttempt implements JobAttempt {
   readonly #delivery: Delivery;
   readonly #job: Job;
-  readonly #clock: Clock;
+  readonly #runner: Runner;
   /** The newest value that is not on its way yet. The calls that it has overtaken share its outcome. */
-  #next: { output: Buffer; readonly saved: Deferred<void> } | undefined;
+  #next: { output: Buffer; readonly saved: Save } | undefined;
+  #last: Save | undefined;
+  /** Whether the handler has awaited each value before it saved the next. An interval would then spare no write. */
+  #awaitsEach = true;
+  #hasReported = false;
   #writing: Promise<void> | undefined;
   #writtenAtMs = Number.NEGATIVE_INFINITY;
   #hasEnded = false;
 
-  constructor(delivery: Delivery, job: Job, clock: Clock) {
+  constructor(delivery: Delivery, job: Job, runner: Runner) {
     super(delivery);
     this.#delivery = delivery;
     this.#job = job;
-    this.#clock = clock;
+    this.#runner = runner;
+  }
+
+  get #clock(): Clock {
+    return this.#runner.link.ports.clock;
   }
 
   /** Handlers destructure it. A getter spares those that do not a closure for each job. */
@@ -33,7 +42,7 @@ export class ProgressAttempt extends DeliveryAttempt implements JobAttempt {
       try {
         return this.#save(progress);
       } catch (thrown) {
-        return Promise.reject(thrown);
+        return this.#refuse(thrown);
       }
     };
   }
@@ -47,24 +56,39 @@ export class ProgressAttempt extends DeliveryAttempt implements JobAttempt {
   #save(progress: unknown): Promise<void> {
     const output = encodeOutput('progress', this.#job, progress);
     if (!this.#delivery.from.leader.hasJobFeatures) throw unsupportedJobFeature(this.#job.queue, 'saveProgress');
-    if (this.#hasEnded) return this.#refuseLate();
-    this.#next ??= { output, saved: deferQuietly() };
+    if (this.#hasEnded) return this.#refuseLate('its attempt has ended');
+    if (this.#delivery.cancellation) return this.#refuseLate('it was cancelled');
+    this.#awaitsEach &&= this.#last === undefined || (this.#last.isSettled && this.#last.promise.isAwaited);
+    this.#next ??= { output, saved: createSave() };
+    this.#last = this.#next.saved;
     this.#next.output = output;
     const { promise } = this.#next.saved;
     this.#writing ??= this.#writeAll();
     return promise;
   }
 
-  #refuseLate(): Promise<void> {
-    const { promise, reject } = deferQuietly();
-    reject(this.#notSaved('its attempt has ended'));
+  /** Reports the first error that the handler ignores. */
+  #refuse(thrown: unknown): Promise<void> {
+    const { promise, reject } = createSave();
+    reject(toError(thrown));
+    this.#clock.nextTurn(() => {
+      if (promise.isHandled || this.#hasReported) return;
+      this.#hasReported = true;
+      this.#runner.report(thrown, this.#job);
+    });
+    return promise;
+  }
+
+  #refuseLate(reason: string): Promise<void> {
+    const { promise, reject } = createSave();
+    reject(this.#notSaved(reason));
     return promise;
   }
 
   async #writeAll(): Promise<void> {
     for (let next = this.#next; next !== undefined; next = this.#next) {
       const waitMs = this.#writtenAtMs + minIntervalMs - this.#clock.monotonicMs();
-      if (waitMs > 0) await delay(this.#clock, Math.ceil(waitMs));
+      if (waitMs > 0 && !this.#awaitsEach) await delay(this.#clock, Math.ceil(waitMs));
       this.#next = undefined;
       this.#writtenAtMs = this.#clock.monotonicMs();
       const { resolve, reject } = next.saved;
@@ -82,9 +106,37 @@ export class ProgressAttempt extends DeliveryAttempt implements JobAttempt {
   }
 }
 
-/** The end of a lease must not crash a worker whose handler does not await its progress. */
-function deferQuietly(): Deferred<void> {
-  const deferred = defer<void>();
-  deferred.promise.catch(() => {});
-  return deferred;
+/** Knows how its caller uses it: `await` calls `then` of a subclass, and so do `catch` and `finally`. */
+class ObservedPromise<Value> extends Promise<Value> {
+  static override readonly [Symbol.species] = Promise;
+  isAwaited = false;
+  isHandled = false;
+
+  // biome-ignore lint/suspicious/noThenProperty: it is a promise.
+  override then<Fulfilled = Value, Rejected = never>(
+    onFulfilled?: ((value: Value) => Fulfilled | PromiseLike<Fulfilled>) | null,
+    onRejected?: ((reason: unknown) => Rejected | PromiseLike<Rejected>) | null,
+  ): Promise<Fulfilled | Rejected> {
+    this.isAwaited ||= typeof onFulfilled === 'function';
+    this.isHandled = true;
+    return super.then(onFulfilled, onRejected);
+  }
+}
+
+/** The outcome of `saveProgress`. */
+interface Save extends Deferred<void> {
+  readonly promise: ObservedPromise<void>;
+  isSettled: boolean;
+}
+
+function createSave(): Save {
+  const { promise: outcome, resolve, reject } = defer<void>();
+  const promise = new ObservedPromise<void>((adopt) => adopt(outcome));
+  const save = { promise, resolve, reject, isSettled: false };
+  const onSettled = (): void => {
+    save.isSettled = true;
+  };
+  // This also keeps a rejection from crashing a worker whose handler does not await its progress.
+  Promise.prototype.then.call(promise, onSettled, onSettled);
+  return save;
 }

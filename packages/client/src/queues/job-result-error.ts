@@ -3,9 +3,10 @@ import type { IfExact } from '../support/lenient-types.ts';
 import type { ExactJobStatus, JobStatus } from './queue.ts';
 
 /**
- * - `JOB_FAILED`: the job has failed for good.
+ * - `JOB_FAILED`: the job has failed for good, or was cancelled with `abort`.
  * - `JOB_NOT_FOUND`: the queue has no job with the id. It never existed, was cancelled, or is no longer kept.
- * - `JOB_RESULT_INVALID`: the job has completed, but what its handler returned is not JSON, or is too large.
+ * - `JOB_RESULT_INVALID`: the job has completed, but what its handler returned is not JSON, or is too large. If
+ *   only numbers such as `NaN` are the reason, `job.result` has the rest.
  */
 export type JobResultErrorCode = 'JOB_FAILED' | 'JOB_NOT_FOUND' | 'JOB_RESULT_INVALID';
 

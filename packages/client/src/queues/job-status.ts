@@ -1,12 +1,12 @@
 import { jobHeaders, jobPriorities } from '@streambus/kafka';
 import type { StoredJob } from '../admin/operations/jobs.ts';
 import { parseLeniently } from './job-data.ts';
-import { lastHeader, scheduleOf, timesOf } from './job-headers.ts';
+import { lastHeader, maxAttemptsOf, type QueueRetryOptions, scheduleOf, timesOf } from './job-headers.ts';
 import { JobResultError } from './job-result-error.ts';
 import type { ExactJobStatus } from './queue.ts';
 
 /** Converts a job of the broker to the application's form. */
-export function statusOf(stored: StoredJob, queue: string): ExactJobStatus {
+export function statusOf(stored: StoredJob, queue: string, retry: QueueRetryOptions): ExactJobStatus {
   const { id, state, attempts, addedMs, dueMs, startedMs, completedMs, crashes, worker, workerProcess, hold } = stored;
   const priority = lastHeader(stored, jobHeaders.priority);
   const output = parseLeniently(stored.output ?? null);
@@ -15,7 +15,10 @@ export function statusOf(stored: StoredJob, queue: string): ExactJobStatus {
     state,
     data: parseLeniently(stored.value),
     failedAttempts: attempts,
+    maxAttempts: maxAttemptsOf(stored, retry),
+    ...(stored.addId !== undefined && { addId: stored.addId }),
     crashes,
+    startedAt: startedMs === undefined ? undefined : new Date(startedMs),
     ...timesOf(stored, addedMs),
     runAt: state === 'delayed' && dueMs !== undefined ? new Date(dueMs) : undefined,
     schedule: scheduleOf(stored, queue),
@@ -35,21 +38,19 @@ export function statusOf(stored: StoredJob, queue: string): ExactJobStatus {
     ...job,
     error: stored.error && { ...stored.error, stack: stored.error.stack || undefined },
     progress: output,
-    startedAt: startedMs === undefined ? undefined : new Date(startedMs),
+    ...(stored.cancelledMs !== undefined && { cancelledAt: new Date(stored.cancelledMs) }),
     hold,
   };
 }
 
-/** Whether a job has its result. @throws JobResultError if it will never have one */
-export function hasResult(job: ExactJobStatus | undefined, id: string, queue: string): boolean {
-  if (job === undefined) {
-    const message = `the queue ${queue} has no job ${id}; a completed job is kept only if it was added with keepMs, and only for that long, or until a limit on completed jobs evicts it. For a job that is still in the outbox or in a transaction, set waitForJobMs`;
-    throw new JobResultError('JOB_NOT_FOUND', message);
-  }
+/** Returns the result of a job that has ended. @throws JobResultError if it has none */
+export function resultOf(job: ExactJobStatus, id: string, queue: string): unknown {
+  if (job.cancelledAt !== undefined)
+    throw new JobResultError('JOB_FAILED', `the job ${id} of ${queue} was cancelled`, { job });
   if (job.state === 'failed')
     throw new JobResultError('JOB_FAILED', `the job ${id} of ${queue} has failed: ${job.error?.message}`, { job });
   if (job.resultError !== undefined) throw resultNotKept(job.resultError, { job });
-  return job.state === 'completed';
+  return job.result;
 }
 
 export function resultNotKept(

@@ -1,6 +1,8 @@
 import type { getNamedJob } from '../admin/operations/jobs.ts';
 import type { AdminTransport } from '../admin/operations/transport.ts';
 import { withRetries } from '../admin/with-retries.ts';
+import { reportUnconfirmed } from '../cluster/unconfirmed.ts';
+import { isUnconfirmed } from '../connection/watched-connection.ts';
 import { ClientError, isTopicMissing } from '../support/errors/client-error.ts';
 import { abortable } from './call-options.ts';
 import type { CallKind, CallOrder } from './call-order.ts';
@@ -47,6 +49,23 @@ export class QueueCalls {
   ): Promise<Result> {
     const what = `the call to ${verb} the queue ${this.#queue}`;
     return abortable(signal, what, 'rejected', () => this.call(verb, operation, signal));
+  }
+
+  /** Like {@link read}. ManageQueue cannot mark a response as unconfirmed, but the metadata that names a replaced leader is marked. */
+  readState<Result>(
+    verb: string,
+    operation: (transport: AdminTransport) => Promise<Result>,
+    signal: AbortSignal | undefined,
+  ): Promise<Result> {
+    const reporting = (transport: AdminTransport): AdminTransport => ({
+      call: async (target, api, request, options) => {
+        const response = await transport.call(target, api, request, options);
+        if (isUnconfirmed(response))
+          reportUnconfirmed(this.#dependencies.link, `the state of the queue ${this.#queue} may be out of date`);
+        return response;
+      },
+    });
+    return this.read(verb, (transport) => operation(reporting(transport)), signal);
   }
 
   /** @param operation - `uncached` does not share the queue's metadata between calls */

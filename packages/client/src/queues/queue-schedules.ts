@@ -1,4 +1,5 @@
-import { fallbackTo } from '@streambus/runtime';
+import { jobHeaders } from '@streambus/kafka';
+import { fallbackTo, warnOnce } from '@streambus/runtime';
 import { findQueue } from '../admin/operations/queues.ts';
 import { deleteSchedule, listSchedules, upsertSchedule } from '../admin/operations/schedules.ts';
 import type { AdminTransport } from '../admin/operations/transport.ts';
@@ -42,12 +43,15 @@ export class QueueSchedules {
     checkScheduleName(name);
     checkTiming(timing);
     const { id, ...own } = readScheduleOptions(options);
-    const job = { id, ...jobOptionsOf(own, this.#defaults) };
+    // A kept id would skip every run for `keepMs`.
+    const job = { id, ...jobOptionsOf(own, { ...this.#defaults, keepId: false }) };
+    // The queue's limit is meant for the other jobs of the key.
+    const isSerial = id === undefined && own.keyConcurrency === undefined && (job.keyConcurrency ?? 1) > 1;
     const copy = { ...timing };
     const text = this.#data.encode(data);
     // The schema may refuse the data before the call's turn.
     if (text instanceof Promise) text.catch(fallbackTo(undefined));
-    const store = async (): Promise<void> => await this.#storeSchedule(name, copy, await text, job);
+    const store = async (): Promise<void> => await this.#storeSchedule(name, copy, await text, job, isSerial);
     await this.#dependencies.order.run(orderKeyOfSchedule(name), 'schedule', store);
   }
 
@@ -56,16 +60,19 @@ export class QueueSchedules {
     { skipMissed, ...times }: ScheduleTiming,
     text: string | null,
     job: ScheduleOptions,
+    isSerial: boolean,
   ): Promise<void> {
+    const headers = headersOf(job);
     await checkJobFeatures(this.#dependencies, this.#queue, job);
     if (job.id !== undefined) await checkJobFeature(this.#dependencies, this.#queue, 'schedules with an id');
+    if (isSerial && (await this.#supportsSerialRuns())) headers.push([jobHeaders.serial, 'true']);
     const schedule = {
       ...times,
       name: this.#scheduleName(name),
       topic: this.#queue,
       key: job.id === undefined ? null : Buffer.from(job.id),
       value: text === null ? null : Buffer.from(text),
-      headers: headersOf(job).map(([key, value]) => ({ key, value: Buffer.from(value) })),
+      headers: headers.map(([key, value]) => ({ key, value: Buffer.from(value) })),
       sendsMissed: skipMissed === undefined ? undefined : !skipMissed,
     };
     // The broker stores a schedule for any topic, and an ordinary one may have replaced the queue since its last use.
@@ -78,6 +85,18 @@ export class QueueSchedules {
       const message = `the schedule ${name} of ${this.#queue} is not valid: ${cause.kafkaMessage ?? cause.message}`;
       throw new ClientError('CLIENT_INVALID', message, { cause });
     }
+  }
+
+  async #supportsSerialRuns(): Promise<boolean> {
+    const { hasJobControl = false } = await this.#calls.call('describe', (transport) =>
+      findQueue(transport, this.#queue),
+    );
+    if (!hasJobControl)
+      warnOnce(
+        `runs of a schedule of ${this.#queue} can overlap, because they inherit keyConcurrency from the queue; set keyConcurrency for the schedule, or store it again at metadata level 19`,
+        'SB_SCHEDULE_MAY_OVERLAP',
+      );
+    return hasJobControl;
   }
 
   async delete(name: string): Promise<boolean> {

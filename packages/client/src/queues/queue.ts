@@ -29,9 +29,9 @@ export interface QueueOptions<Input = unknown, Output = Input> extends JobRetryO
   readonly config?: Readonly<Record<string, string | number | boolean>> | undefined;
 }
 
-/** Options of the jobs of a schedule. Their `attempts` and `backoff` are those of the worker. */
+/** Options of the jobs of a schedule. Their `attempts` and `backoff` are those of the worker, and they do not inherit `keepId`. */
 export interface ScheduleOptions extends JobOptions {
-  /** The id of each run's job, so that a run is skipped while the previous one is unfinished. With a `key`, it waits. */
+  /** The id of each run's job, so that a run is skipped while the previous one is unfinished. With a `key`, it waits, unless the schedule itself sets `keyConcurrency`. */
   readonly id?: string | undefined;
 }
 
@@ -194,7 +194,7 @@ export interface QueuedJob<Data = unknown, Progress = unknown> extends JobTimes 
   readonly data: Data;
   /** The number of failed attempts. */
   readonly failedAttempts: number;
-  /** The `attempts` with which the job was added. Undefined without any, since the worker's then apply. */
+  /** The job's own `attempts`, or else those that a worker of this queue object would give it. */
   readonly maxAttempts?: number | undefined;
   /** See {@link AddOptions.addId}. */
   readonly addId?: string | undefined;
@@ -221,7 +221,7 @@ export interface QueuedJob<Data = unknown, Progress = unknown> extends JobTimes 
   readonly failedAt?: Date | undefined;
   /** When `cancel` with `abort` ended the job. Its `state` is `failed`. */
   readonly cancelledAt?: Date | undefined;
-  /** Only a failed job has it: see {@link FailedJob.retry}. */
+  /** Only a failed job that was not cancelled has it: see {@link FailedJob.retry}. */
   retry?(): Promise<'retried' | 'id-taken' | 'not-found'>;
   /** Only a failed job has it: see {@link FailedJob.delete}. */
   delete?(): Promise<'deleted' | 'not-found'>;
@@ -324,7 +324,8 @@ export interface QueueStatus {
  * A method with {@link QueueCallOptions} also has a signature without them, so that it can be a callback, as in
  * `ids.map(queue.cancel.bind(queue))`.
  *
- * The calls of one client for the same id or schedule take effect in their order, even if they are not awaited.
+ * The calls of one client for the same id or schedule take effect in their order, even if they are not awaited. So do its
+ * adds for the same key.
  *
  * @typeParam Input - the data that `add` takes
  * @typeParam Output - the data that handlers get, which a schema may have converted

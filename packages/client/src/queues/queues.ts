@@ -2,12 +2,14 @@ import { ensureQueue } from '../admin/operations/queues.ts';
 import { withRetries } from '../admin/with-retries.ts';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { SendOptions } from '../producer/sending.ts';
+import type { SequencePlace } from '../producer/sequence.ts';
 import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
 import { checkTopicName } from '../records/topics/topic.ts';
 import type { Deadline } from '../support/closing/deadline.ts';
 import { asNeverSent, ClientError } from '../support/errors/client-error.ts';
 import { CallOrder } from './call-order.ts';
 import { ClusterQueue } from './cluster-queue.ts';
+import { ExpectedJobs } from './expected-jobs.ts';
 import { JobSender } from './job-sender.ts';
 import { JobTransport } from './job-transport.ts';
 import type { QueueOptions } from './queue.ts';
@@ -17,6 +19,7 @@ import type { ConsumerStarter } from './start-worker.ts';
 /** What queues use of the client's producer. */
 interface JobProducer {
   send(topic: string, record: OutgoingRecord, options: SendOptions | undefined): Promise<SentRecord>;
+  sendInSequence(topic: string, record: OutgoingRecord, place: SequencePlace): Promise<SentRecord>;
   failIfMissing(topic: string, error: ClientError): Promise<void>;
 }
 
@@ -25,6 +28,7 @@ interface SharedQueue {
   readonly sender: JobSender;
   readonly jobTransport: JobTransport;
   readonly order: CallOrder;
+  readonly expected: ExpectedJobs;
   /** The latest options with settings for a new queue. */
   options?: QueueOptions<never, unknown>;
   exists: boolean;
@@ -66,6 +70,7 @@ export class Queues {
       sender: shared.sender,
       jobTransport: shared.jobTransport,
       order: shared.order,
+      expected: shared.expected,
       creationOptions: () => shared.options,
       ensure: () => this.#ensure(name, shared),
       forceLookup: () => {
@@ -103,7 +108,10 @@ export class Queues {
   #create(name: string): SharedQueue {
     const sender = new JobSender({
       name,
-      send: (record, signal) => this.#producer.send(name, record, signal && { signal }),
+      send: (record, signal, place) =>
+        place
+          ? this.#producer.sendInSequence(name, record, place)
+          : this.#producer.send(name, record, signal && { signal }),
       failIfMissing: (error) => this.#producer.failIfMissing(name, error),
       isReplaced: () => this.#isReplaced(name, shared),
       ensure: () => this.#ensure(name, shared),
@@ -113,7 +121,8 @@ export class Queues {
     });
     const jobTransport = new JobTransport(this.#link);
     const order = new CallOrder();
-    const shared: SharedQueue = { sender, jobTransport, order, exists: false, ensuring: undefined };
+    const expected = new ExpectedJobs(this.#link.ports.clock);
+    const shared: SharedQueue = { sender, jobTransport, order, expected, exists: false, ensuring: undefined };
     this.#deleted.delete(name);
     this.#shared.set(name, shared);
     return shared;

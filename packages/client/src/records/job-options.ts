@@ -32,8 +32,9 @@ export interface JobOptions {
    */
   readonly keepMs?: number | undefined;
   /**
-   * Keeps the `id` taken while the completed job is kept, so that adding it again does nothing, unless that has
-   * `replace`. It needs `keepMs` and metadata level 19. Default false.
+   * Keeps the `id` taken while the job is kept as completed or failed, so that adding it again does nothing, unless that has
+   * `replace`. Such a job is never evicted, so it counts toward the limits of the queue.
+   * It needs `keepMs` and metadata level 19. Default false.
    */
   readonly keepId?: boolean | undefined;
   /**

@@ -7,6 +7,9 @@ const ofRepository = { skip: 'needs a clone; CI itself runs it' };
 const ofServer = { skip: 'needs systemd, or a machine with /etc/streambus' };
 const inInventory = { skip: 'clients/test/inventory.long.test.ts runs it' };
 const inFiveCommands = { skip: 'five-commands.long.test.ts runs it' };
+const withReports = client(
+  "const reports = cluster.queue('reports', { keepMs: 60_000 });\nreports.work(() => ({ url: '/' }));\nEXCERPT",
+);
 const ofInventory = { setUp: '', steps: { '': inInventory } };
 
 export const common: Readonly<Record<string, Treatment>> = {
@@ -197,11 +200,10 @@ export const plans: Readonly<Record<string, PagePlan>> = {
           const results = [await press('retry', 'a'), await press('retry', 'a'), await press('cancel', 'a')];
           if (results.join() !== 'retried,not-failed,cancelled') throw new Error(results.join());`),
       },
-      'the report is at': {
-        within: client(
-          "const reports = cluster.queue('reports', { keepMs: 60_000 });\nreports.work(() => ({ url: '/' }));\nEXCERPT",
-        ),
-      },
+      'the report is at': { within: withReports },
+      'const addId': { within: withReports },
+      keepId: { within: withReports },
+      removeJobs: { within: withReports },
       'type Export': { run: compiled },
     },
   },
@@ -209,6 +211,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     steps: {
       'z.csv': { until: 'acme imports c.csv' },
       idOf: { within: client('EXCERPT'), until: 'not-found' },
+      countJobs: { within: client('EXCERPT') },
       thumbnails: { within: client('EXCERPT') },
       newsletter: { within: client('EXCERPT') },
     },
@@ -238,15 +241,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   'docs/guides/set-up-a-standby.md': ofInventory,
   'docs/guides/long-jobs.md': {
     steps: {
-      isCancelled: {
-        within: client(`EXCERPT
-          const isCancelled = () => true;
-          const queue = cluster.queue('cancelled');
-          queue.work({ onError() {} }, exportPages);
-          const { id } = await queue.add({ pages: 3 });
-          await queue.result(id).catch(({ job }) => console.log(job.error.message, 'in attempt', job.failedAttempts));`),
-        until: 'cancelled in attempt 1',
-      },
+      'sales-march': { within: withReports },
       'exportPage(': {
         within: client(
           "const exportPage = (_, page) => page < 2 || console.log('exported');\nEXCERPT\nawait new Promise(() => {});",

@@ -102,7 +102,7 @@ const clusters = new WeakMap<Trial, Cluster>();
 const acl = { principal: 'User:ann', permission: 'allow', operation: 'read', resource: 'topic', name: 'orders' };
 
 await misuse('@streambus/client', {
-  opaque: ['Cluster', 'OpenTelemetryApi', 'StandardSchema', 'ClientPorts', 'Codec', 'AnyCodec'],
+  opaque: ['Cluster', 'Queue', 'OpenTelemetryApi', 'StandardSchema', 'ClientPorts', 'Codec', 'AnyCodec'],
   examples: {
     connect: {
       args: () => [bootstrap, { strict: true }],
@@ -122,6 +122,9 @@ await misuse('@streambus/client', {
     fakeFailedJob: () => [{}, {}],
     fakeAttempt: () => [{}],
     fakeWorkerStatus: () => [{}],
+    listJobs: () => [own.queue('selected'), {}],
+    countJobs: () => [own.queue('selected'), {}],
+    removeJobs: () => [own.queue('selected'), { state: 'completed' }],
     listDeadLetters: { args: () => [own, 'failed', selection], complete: firstOf },
     dismissDeadLetters: () => [own, 'failed', { source: 'tips', since: new Date(0) }],
     replayDeadLetters: () => [own, 'failed', { ...selection, to: 'replayed' }],
@@ -270,7 +273,7 @@ await misuse('@streambus/client', {
     'a test double ignores its arguments': 'fakeAttempt().saveProgress',
     'it returns a promise of its end, which this test awaits; it checks its argument as the other factories do':
       'fakeWorker',
-    [reasons.errorClass]: 'ShareError CloseError ClientError JobResultError',
+    [reasons.errorClass]: 'ShareError CloseError ClientError JobResultError JobCancelledError',
     [reasons.pure]: 'bytes.encode bytes.decode createCluster().table().get createCluster().table().has',
     'functions of the application, which the client returns':
       'topic().choosePartition connect().queue().schema.~standard.validate',

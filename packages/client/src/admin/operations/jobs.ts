@@ -1,11 +1,11 @@
 import {
+  allJobStates,
   errorCodes,
   jobHeaders,
   jobHolds,
   jobLeaseHeader,
   jobRef,
   parseJobRef,
-  type QueueAction,
   type RecordHeader,
   type StoredJobState,
   storedJobStates,
@@ -13,7 +13,17 @@ import {
 import { showValue, warnOnce } from '@streambus/runtime';
 import { ClientError, invalid } from '../../support/errors/client-error.ts';
 import type { TopicMetadata } from './metadata.ts';
-import { callQueue, findQueue, type QueuePartition, type QueueResponse, requireJobFeatures } from './queues.ts';
+import {
+  callQueue,
+  findQueue,
+  type QueueAction,
+  type QueueFields,
+  type QueueMetadata,
+  type QueuePartition,
+  type QueueResponse,
+  requireJobControl,
+  requireJobFeatures,
+} from './queues.ts';
 import type { AdminTransport } from './transport.ts';
 
 /** Why an attempt failed. */
@@ -39,7 +49,7 @@ export interface StoredJob {
   /** The number of failed attempts. */
   readonly attempts: number;
   readonly addedMs: number;
-  /** When a worker got an active job, as Unix time in milliseconds. Undefined if the broker does not report it. */
+  /** When a worker got an active job, or the last attempt of a finished one, as Unix time in milliseconds. Undefined if the broker does not report it. */
   readonly startedMs?: number | undefined;
   /** The client id of the worker that has the job, or has completed it. */
   readonly worker?: string | undefined;
@@ -62,6 +72,11 @@ export interface StoredJob {
   readonly isHeld?: boolean | undefined;
   /** What this delayed job holds. */
   readonly hold?: 'key' | 'queue' | undefined;
+  /** When the job was cancelled with `abort`. Its state is `failed`. */
+  readonly cancelledMs?: number | undefined;
+  /** Undefined if the job leaves the limit to its worker. */
+  readonly maxAttempts?: number | undefined;
+  readonly addId?: string | undefined;
 }
 
 export interface ListJobsOptions {
@@ -140,15 +155,19 @@ export async function getNamedJob(
   transport: AdminTransport,
   name: string,
   job: JobName,
+  addId?: string,
 ): Promise<StoredJob | undefined> {
   const { queue, partitions, fields } = await locate(transport, name, job);
+  // A job of the outbox without an id of its own is named after its add, also by a relay that sends no add id.
+  const wanted = addId === job.id ? undefined : addId;
+  const request = wanted !== undefined && queue.hasJobControl ? { ...fields, addId: wanted } : fields;
   const found = await Promise.all(
     partitions.map(async (led) => {
-      const { jobs } = await callQueue(transport, led, 'get', fields);
+      const { jobs } = await callQueue(transport, led, 'get', request);
       return jobs.map((each) => toJob(queue, led.partition, each));
     }),
   );
-  const jobs = found.flat();
+  const jobs = found.flat().filter((each) => wanted === undefined || each.addId === wanted);
   const isUnfinished = ({ state }: StoredJob): boolean => state !== 'failed' && state !== 'completed';
   return jobs.find(isUnfinished) ?? jobs.sort((one, other) => other.addedMs - one.addedMs)[0];
 }
@@ -172,8 +191,19 @@ export function cancelJob(
   transport: AdminTransport,
   name: string,
   id: string,
+  options?: { readonly abort?: boolean | undefined },
 ): Promise<'cancelled' | 'active' | 'not-found'> {
-  return cancelNamedJob(transport, name, { id });
+  return (options?.abort ? abortNamedJob : cancelNamedJob)(transport, name, { id });
+}
+
+/** Cancels a job even if it is active. @throws ClientError `CLIENT_UNSUPPORTED` below metadata level 19 */
+export async function abortNamedJob(
+  transport: AdminTransport,
+  name: string,
+  job: JobName,
+): ReturnType<typeof cancelJob> {
+  const { changed, skipped } = await changeOne(transport, name, 'abort', job);
+  return changed || skipped ? 'cancelled' : 'not-found';
 }
 
 export async function cancelNamedJob(
@@ -309,12 +339,21 @@ async function changeFailed(
   return await changeOne(transport, name, action, { id });
 }
 
-async function changeOne(transport: AdminTransport, name: string, action: QueueAction, job: JobName): Promise<Change> {
+/** @param filter - further conditions, which need metadata level 19 */
+export async function changeOne(
+  transport: AdminTransport,
+  name: string,
+  action: QueueAction,
+  job: JobName,
+  filter?: QueueFields,
+): Promise<Change> {
   const { queue, partitions, fields } = await locate(transport, name, job);
+  if (action === 'abort' || filter !== undefined)
+    requireJobControl(queue, filter ? 'selecting jobs' : 'cancel with abort');
   // A broker finishes the request even after a timeout. Another attempt would not find the job, or would change the next
   // failed job with the same id.
   const results = await Promise.allSettled(
-    partitions.map((led) => callQueue(transport, led, action, fields, { isRepeatable: false })),
+    partitions.map((led) => callQueue(transport, led, action, { ...fields, ...filter }, { isRepeatable: false })),
   );
   const responses = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
   const errors: unknown[] = results.flatMap((result) => (result.status === 'rejected' ? result.reason : []));
@@ -352,10 +391,19 @@ async function changeAndCount(
   const code = codeOf(state);
   const queue = await findQueue(transport, name);
   if (state === 'completed') requireJobFeatures(queue, 'completed jobs');
+  return await changeSelected(transport, queue, action, { state: code });
+}
+
+export async function changeSelected(
+  transport: AdminTransport,
+  queue: QueueMetadata,
+  action: QueueAction,
+  filter: QueueFields,
+): Promise<ChangeCounts> {
   const total = { changed: 0, skipped: 0 };
   for (const led of queue.partitions) {
     for (let fromOffset = 0; fromOffset >= 0; ) {
-      const { changed, skipped, nextOffset } = await callQueue(transport, led, action, { state: code, fromOffset });
+      const { changed, skipped, nextOffset } = await callQueue(transport, led, action, { ...filter, fromOffset });
       total.changed += changed;
       total.skipped += skipped;
       fromOffset = nextOffset;
@@ -396,14 +444,19 @@ function markOf({ id = '' }: TopicMetadata): string {
 export function toJob(queue: TopicMetadata, partition: number, job: QueueResponse['jobs'][number]): StoredJob {
   const { key, value, headers, attempts, addedMs, timeMs, failure } = job;
   const position = jobRef(partition, job.origin);
-  const id = headers.findLast((header) => header.key === jobHeaders.id)?.value;
-  const state = storedJobStates[job.state] ?? 'waiting';
+  const headerOf = (name: string): string | undefined => {
+    const found = headers.findLast((header) => header.key === name)?.value;
+    return found ? textOf(found) : undefined;
+  };
+  const exactState = allJobStates[job.state] ?? 'waiting';
+  // Programs that switch over the states of a job know no further one.
+  const state = exactState === 'cancelled' ? 'failed' : exactState;
   const last = headers.at(-1);
   const lease = state === 'active' && last?.key === jobLeaseHeader ? Buffer.from(last.value ?? []).toString() : '';
   const [, startedMs, holder = ''] = /^(\d+) (.*)$/s.exec(lease) ?? [];
   const [, worker, workerProcess] = /^(.*?)(?: \(([^()]*:\d+)\))?$/s.exec(job.worker || holder) ?? [];
   return {
-    id: id ? textOf(id) : position,
+    id: headerOf(jobHeaders.id) ?? position,
     ref: refOf(queue, partition, job.origin),
     state,
     partition,
@@ -412,7 +465,7 @@ export function toJob(queue: TopicMetadata, partition: number, job: QueueRespons
     headers: lease === '' ? headers : headers.slice(0, -1),
     attempts,
     addedMs,
-    startedMs: startedMs === undefined ? undefined : Number(startedMs),
+    startedMs: startedMs === undefined ? job.startedMs || undefined : Number(startedMs),
     worker: worker || undefined,
     workerProcess,
     dueMs: state === 'failed' || state === 'completed' ? undefined : timeMs,
@@ -422,6 +475,9 @@ export function toJob(queue: TopicMetadata, partition: number, job: QueueRespons
     completedMs: state === 'completed' ? timeMs : undefined,
     output: job.output ?? undefined,
     hold: (['key', 'queue'] as const).find((each) => jobHolds[each] === job.holds),
+    cancelledMs: exactState === 'cancelled' ? timeMs : undefined,
+    maxAttempts: Number(headerOf(jobHeaders.attempts)) || undefined,
+    addId: headerOf(jobHeaders.addId),
   };
 }
 

@@ -18,6 +18,8 @@ export interface TopicMetadata {
   readonly isQueue?: true;
   /** Set for a queue that supports completed jobs, progress, keys, priorities and holds: from metadata level 16. */
   readonly hasJobFeatures?: true;
+  /** Set for a queue that selects jobs by key, aborts them and keeps ids: from metadata level 19. */
+  readonly hasJobControl?: true;
   /** In index order. */
   readonly partitions: readonly PartitionMetadata[];
 }
@@ -70,6 +72,7 @@ export async function readMetadata(transport: AdminTransport, names?: readonly s
       isInternal: entry.isInternal,
       ...(entry.isQueue && { isQueue: true }),
       ...(entry.hasJobFeatures && { hasJobFeatures: true }),
+      ...(entry.hasJobControl && { hasJobControl: true }),
       partitions,
     });
   }

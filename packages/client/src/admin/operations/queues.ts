@@ -1,10 +1,9 @@
 import {
+  allQueueActions,
   errorCodes,
   type JobState,
   jobStates,
   manageQueue,
-  type QueueAction,
-  queueActions,
   queueSettings,
   type RequestInputOf,
   type ResponseOf,
@@ -56,9 +55,11 @@ export interface QueueDescription {
   readonly waitingKeys?: number | undefined;
   /** When the last hold of a whole partition ends, as Unix time in milliseconds; 0 without one. */
   readonly heldUntilMs?: number | undefined;
+  /** Set from metadata level 19 on, which `pageJobs`, `countJobs`, `removeJobs` and `abort` need. */
+  readonly canSelectJobs?: boolean | undefined;
 }
 
-export interface QueuePartition extends PartitionMetadata, Pick<TopicMetadata, 'hasJobFeatures'> {}
+export interface QueuePartition extends PartitionMetadata, Pick<TopicMetadata, 'hasJobFeatures' | 'hasJobControl'> {}
 
 export interface QueueMetadata extends TopicMetadata {
   readonly partitions: readonly QueuePartition[];
@@ -98,7 +99,7 @@ export async function listQueues(transport: AdminTransport): Promise<readonly st
 }
 
 export async function describeQueue(transport: AdminTransport, name: string): Promise<QueueDescription> {
-  const { partitions, hasJobFeatures } = await findQueue(transport, name);
+  const { partitions, hasJobFeatures, hasJobControl } = await findQueue(transport, name);
   const all = await Promise.all(partitions.map((partition) => callQueue(transport, partition, 'describe')));
   const sum = (of: (response: QueueResponse) => number): number => all.reduce((total, one) => total + of(one), 0);
   const count = (state: JobState): number => sum(({ counts }) => counts[jobStates.indexOf(state)] ?? 0);
@@ -110,6 +111,7 @@ export async function describeQueue(transport: AdminTransport, name: string): Pr
     isPaused: all.every(({ isPaused }) => isPaused),
     rateLimit: limited && { max: limited.rateMax, perMs: limited.rateMs },
     completed: all.some((one) => completedOf(one) === undefined) ? undefined : sum((one) => completedOf(one) ?? 0),
+    ...(hasJobControl && { canSelectJobs: true }),
     ...(hasJobFeatures && {
       keptJobs: sum(({ keptJobs }) => keptJobs),
       heldJobs: sum(({ heldJobs }) => heldJobs),
@@ -173,8 +175,8 @@ export type QueueResponse = ResponseOf<typeof manageQueue>;
 export async function findQueue(transport: AdminTransport, name: string): Promise<QueueMetadata> {
   const { topics, errors } = await readMetadata(transport, [name]);
   const topic = valueAt({ values: topics, errors }, name);
-  if (topic.hasJobFeatures)
-    return { ...topic, partitions: topic.partitions.map((each) => ({ ...each, hasJobFeatures: true })) };
+  const flags = { hasJobFeatures: true, ...(topic.hasJobControl && { hasJobControl: topic.hasJobControl }) } as const;
+  if (topic.hasJobFeatures) return { ...topic, partitions: topic.partitions.map((each) => ({ ...each, ...flags })) };
   if (topic.isQueue) return topic;
   if (await lacksQueues(transport, name)) throw unsupported(name);
   throw new ClientError(
@@ -202,25 +204,42 @@ export function requireJobFeatures({ name, hasJobFeatures }: TopicMetadata, feat
   if (!hasJobFeatures) throw unsupportedJobFeature(name, feature);
 }
 
-export function unsupportedJobFeature(name: string, feature: string): ClientError {
-  const message = `the queue ${name} does not support ${feature}: that needs metadata level 16, so upgrade all brokers`;
+/** An older version of ManageQueue would leave out a filter. @throws ClientError `CLIENT_UNSUPPORTED` */
+export function requireJobControl({ name, hasJobControl }: TopicMetadata, feature: string): void {
+  if (!hasJobControl) throw unsupportedJobFeature(name, feature, 19);
+}
+
+export function unsupportedJobFeature(name: string, feature: string, level: 16 | 19 = 16): ClientError {
+  const message = `the queue ${name} does not support ${feature}: that needs metadata level ${level}, so upgrade all brokers`;
   return new ClientError('CLIENT_UNSUPPORTED', message);
 }
 
+export type QueueAction = (typeof allQueueActions)[number];
+export type QueueFields = Omit<RequestInputOf<typeof manageQueue>, 'action' | 'topic' | 'partition'>;
+
 export async function callQueue(
   transport: AdminTransport,
-  { topic, partition, leader, hasJobFeatures }: QueuePartition,
+  {
+    topic,
+    partition,
+    leader,
+    hasJobFeatures,
+    hasJobControl,
+  }: Pick<QueuePartition, 'topic' | 'partition' | 'leader' | 'hasJobFeatures' | 'hasJobControl'>,
   action: QueueAction,
-  fields: Omit<RequestInputOf<typeof manageQueue>, 'action' | 'topic' | 'partition'> = {},
+  fields: QueueFields = {},
   options: Pick<AdminCallOptions, 'isRepeatable'> = {},
 ): Promise<QueueResponse> {
   const isOfQueue = action === 'describe' || action === 'sync';
-  const verb = action === 'keys' || action === 'holds' ? `list the ${action} of` : `${action} jobs of`;
+  const verb =
+    action === 'keys' || action === 'holds'
+      ? `list the ${action} of`
+      : `${action === 'page' ? 'list' : action} jobs of`;
   const what = `cannot ${isOfQueue ? 'describe' : verb} the queue ${topic}`;
   if (leader < 0) throw protocolError(what, errorCodes.LEADER_NOT_AVAILABLE);
-  const request = { ...fields, action: queueActions.indexOf(action), topic, partition };
+  const request = { ...fields, action: allQueueActions.indexOf(action), topic, partition };
   // ApiVersions does not list the APIs of StreamBus.
-  const version = hasJobFeatures ? 2 : action === 'search' ? 1 : 0;
+  const version = hasJobControl ? 3 : hasJobFeatures ? 2 : action === 'search' ? 1 : 0;
   const response = await transport.call({ broker: leader }, manageQueue, request, { ...options, version });
   requireSuccess(response, what);
   return response;

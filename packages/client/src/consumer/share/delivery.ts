@@ -29,7 +29,7 @@ export interface PendingAcknowledgement extends Acknowledgement {
 export interface DeliverySource extends SharedPartition {
   readonly canHandBack: boolean;
   readonly session: unknown;
-  readonly leader: { readonly hasLeases: boolean; readonly hasJobFeatures?: boolean };
+  readonly leader: { readonly hasLeases: boolean; readonly hasJobFeatures?: boolean; readonly hasJobControl?: boolean };
   /** Whether the record's lease has certainly not expired yet. */
   isLeased(delivery: Delivery): boolean;
   receive(delivery: Delivery): boolean;
@@ -75,6 +75,8 @@ export class Delivery implements ShareRecord {
   storedAtMs = 0;
   /** When a worker took the record, in monotonic milliseconds. */
   takenAtMs = 0;
+  /** Set by {@link cancel}. */
+  cancellation: Error | undefined;
   #controller: AbortController | undefined;
   /** Why the lease is lost. */
   #loss: ShareError | undefined;
@@ -116,7 +118,8 @@ export class Delivery implements ShareRecord {
   get signal(): AbortSignal {
     this.#isWatched = true;
     this.#controller ??= new AbortController();
-    if (this.#loss !== undefined) this.#controller.abort(this.#loss);
+    const reason = this.cancellation ?? this.#loss;
+    if (reason !== undefined) this.#controller.abort(reason);
     return this.#controller.signal;
   }
 
@@ -278,6 +281,12 @@ export class Delivery implements ShareRecord {
     this.#isolationReport?.resolve();
     this.#isolationReport = undefined;
     if (this.#settledAs !== acknowledgeTypes.accept) this.#controller?.abort(error);
+  }
+
+  /** Tells the handler of a cancelled job to stop. The lease continues, so that no other job of its key overlaps it. */
+  cancel(reason: Error): void {
+    this.cancellation = reason;
+    this.#controller?.abort(reason);
   }
 
   /** After an unclean election, another record may have the offset. */

@@ -28,6 +28,8 @@ export interface LeaderTraits {
   readonly hasLeases: boolean;
   /** Whether its queues store results and progress, and support holds. */
   readonly hasJobFeatures?: boolean;
+  /** Whether its queues cancel active jobs. */
+  readonly hasJobControl?: boolean;
   /** The longest delay of a release; 0 if it supports none. */
   readonly maxReleaseDelayMs: number;
 }

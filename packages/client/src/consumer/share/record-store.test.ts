@@ -133,3 +133,18 @@ describe('with a broker that takes records back', () => {
     expect(handedBack).toEqual([1, 2]);
   });
 });
+
+it('hands out jobs by priority, also across responses, and otherwise in order', async () => {
+  const { store } = makeStore();
+  const queue = { ...from, leader: { hasLeases: true, hasJobFeatures: true } };
+  const job = (offset: number, priority: string, deliveryCount = 1): Delivery => {
+    const headers = [{ key: jobHeaders.priority, value: Buffer.from(priority) }];
+    const range = { firstOffset: offset, lastOffset: offset, deliveryCount };
+    return new Delivery(queue, { offset, timestamp: 0, key: null, value: null, headers }, range, 0);
+  };
+  const first = store.take();
+  store.add([job(0, 'low', 2), deliver(1), job(2, 'high'), job(3, 'high')]);
+  store.add([job(4, 'high')]);
+  const taken = await Promise.all([first, ...Array.from({ length: 4 }, () => store.take())]);
+  expect(taken.map((each) => each?.offset)).toEqual([2, 3, 4, 1, 0]);
+});

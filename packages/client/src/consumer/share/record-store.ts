@@ -88,7 +88,7 @@ export class RecordStore {
     return record;
   }
 
-  /** Adds records. Those with the highest delivery count go first, because on Kafka a kill would cost them another. */
+  /** Adds records, in the order of {@link byUrgency}. */
   add(deliveries: readonly Delivery[], isRateLimited = false): void {
     // A response without records omits its partitions.
     if (deliveries.length > 0) {
@@ -97,8 +97,7 @@ export class RecordStore {
     }
     const admitted = this.isSuspended ? handBack(deliveries) : deliveries;
     if (this.#isClosed) return;
-    const byCount = (one: Delivery, other: Delivery): number => other.deliveryCount - one.deliveryCount;
-    let added = this.#withoutRunning(admitted).toSorted(byCount);
+    let added = this.#withoutRunning(admitted).toSorted(byUrgency);
     for (const delivery of added.splice(0, this.#workers.length)) {
       this.#give(delivery);
       this.#workers.shift()?.(delivery);
@@ -110,10 +109,10 @@ export class RecordStore {
     for (const delivery of added) delivery.storedAtMs = nowMs;
     if (urgent.canHandBack) this.#waitTimer ??= this.#clock.setTimer(maxWaitMs, () => this.#checkWaits());
     const last = this.#records.at(-1);
-    if (last === undefined || last.deliveryCount >= urgent.deliveryCount) {
+    if (last === undefined || byUrgency(last, urgent) <= 0) {
       for (const delivery of added) this.#records.push(delivery);
     } else {
-      this.#records = [...this.#records.slice(this.#first), ...added].sort(byCount);
+      this.#records = [...this.#records.slice(this.#first), ...added].sort(byUrgency);
       this.#first = 0;
     }
   }
@@ -233,6 +232,21 @@ export class RecordStore {
     this.inProgress.add(delivery);
     delivery.takenAtMs = this.#clock.monotonicMs();
   }
+}
+
+/**
+ * A response is in the order of partitions and offsets, whatever the priorities of its jobs. Within a priority, the highest
+ * delivery count goes first, because on Kafka a kill would cost those records another.
+ */
+function byUrgency(one: Delivery, other: Delivery): number {
+  return rankOf(one) - rankOf(other) || other.deliveryCount - one.deliveryCount;
+}
+
+function rankOf({ headers, from }: Delivery): number {
+  const value = headers.findLast(({ key }) => key === jobHeaders.priority)?.value;
+  if (!value || !from.leader.hasJobFeatures) return 0;
+  const priority = value.toString();
+  return priority === 'high' ? -1 : priority === 'low' ? 1 : 0;
 }
 
 function hasJobKey({ headers }: Delivery): boolean {

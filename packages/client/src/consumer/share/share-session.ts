@@ -384,12 +384,13 @@ export class ShareSession {
   /** @returns whether the response has new records */
   async #onFetched(response: ShareFetchResponse, sentAtMs: number): Promise<boolean> {
     const { taker, clock, connection } = this.#options;
-    const { acquisitionLockTimeoutMs, attemptLimit, maxReleaseDelayMs, hasLeases, hasJobFeatures = false } = response;
+    const { acquisitionLockTimeoutMs, attemptLimit, maxReleaseDelayMs, hasLeases } = response;
+    const { hasJobFeatures = false, hasJobControl = false } = response;
     const leaseMs = acquisitionLockTimeoutMs || 30_000;
     const durationMs = clock.monotonicMs() - sentAtMs;
     this.#takesBack = attemptLimit > 0;
     if (attemptLimit > 0) taker.onLimit(attemptLimit);
-    const leader = { leaseMs, takesBack: this.#takesBack, hasLeases, hasJobFeatures, maxReleaseDelayMs };
+    const leader = { leaseMs, takesBack: this.#takesBack, hasLeases, hasJobFeatures, hasJobControl, maxReleaseDelayMs };
     const deliveries: Delivery[] = [];
     let bytes = 0;
     let isHealthy = true;

@@ -1,0 +1,62 @@
+import type { Clock } from '@streambus/runtime';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import type { StoredJob } from '../admin/operations/jobs.ts';
+import { awaitEnd } from './await-job.ts';
+import { ExpectedJobs } from './expected-jobs.ts';
+
+let queues = 0;
+
+/** The time is 1000, and timers fire at once. */
+function start() {
+  let nowMs = 1000;
+  const clock: Clock = {
+    wallTimeMs: () => nowMs,
+    monotonicMs: () => nowMs,
+    setTimer(delayMs, callback) {
+      nowMs += delayMs;
+      queueMicrotask(callback);
+      return { cancel() {} };
+    },
+    nextTurn() {},
+  };
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const [expected, queue] = [new ExpectedJobs(clock), `reports-${queues++}`];
+  const result = (responses: StoredJob[], waitForJobMs = 5000) => {
+    const read = async () => (responses.length > 1 ? responses.shift() : responses[0]);
+    return awaitEnd(clock, { queue, id: 'a', expected: expected.get('a'), read }, { waitForJobMs });
+  };
+  return { expected, result, warn };
+}
+
+function job(addId: string, addedMs: number, completedMs?: number): StoredJob {
+  const fields: Partial<StoredJob> = { id: 'a', ref: addId, addId, addedMs, completedMs, headers: [] };
+  return fields as StoredJob;
+}
+
+it("waits past an earlier job for that of the client's last add, also if the broker's clock is ahead", async () => {
+  const { expected, result, warn } = start();
+  const [first, second, third] = [job('1', 0, 10), job('2', 9000, 9010), job('3', 9020, 9030)];
+  expected.expect('a', { addId: '2' });
+  expect(await result([first, second])).toBe(second);
+  expected.expect('a', { addId: '3' });
+  expect(await result([second, third])).toBe(third);
+  expect(warn).not.toHaveBeenCalled();
+});
+
+it('never reports the job that an add replaces', async () => {
+  const { expected, result } = start();
+  expected.expect('a', { addId: '2', replace: true });
+  await expect(result([job('1', 0), job('1', 0, 1010)])).rejects.toMatchObject({ code: 'JOB_NOT_FOUND' });
+});
+
+it.each([
+  ['may have absorbed the add', true, 1010, 5000],
+  ['is earlier, for a caller that waits for no job', true, 10, 0],
+  ['had already ended, for the add of another client', false, 10, 5000],
+])('warns when it returns a job that %s', async (_, isOwnAdd, completedMs, waitForJobMs) => {
+  const { expected, result, warn } = start();
+  if (isOwnAdd) expected.expect('a', { addId: '2' });
+  expect(await result([job('1', 0, completedMs)], waitForJobMs)).toMatchObject({ addId: '1' });
+  expect(warn).toHaveBeenCalledOnce();
+});

@@ -1,0 +1,76 @@
+import { jobHeaders } from '@streambus/kafka';
+import type { Clock } from '@streambus/runtime';
+import type { StoredJob } from '../admin/operations/jobs.ts';
+import { lastHeader } from './job-headers.ts';
+
+/** An add whose job does not exist yet, and never will after a rollback, or if its id is taken by then. */
+export interface DeferredAdd {
+  /** Names the job of a row in the outbox. */
+  readonly addId?: string | undefined;
+  /** Names the job of a transaction, as in `@0-42`. */
+  readonly position?: string | undefined;
+  readonly replace?: boolean | undefined;
+}
+
+export interface ExpectedJob extends DeferredAdd {
+  /** Unix time in milliseconds. */
+  readonly sinceMs: number;
+  /** The ref of a job that had ended before the add. Unlike a time, it does not depend on the broker's clock. */
+  readonly earlierRef: string | undefined;
+  /** The ref of the last job that this client has seen ended. */
+  endedRef: string | undefined;
+}
+
+/** Beyond this number, `result` treats the oldest adds like those of another client. */
+const maxExpected = 1000;
+
+/** The latest deferred add of each id in one queue, so that `result` does not take an earlier job for its job. */
+export class ExpectedJobs {
+  readonly #clock: Clock;
+  readonly #byId = new Map<string, ExpectedJob>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  get(id: string): ExpectedJob | undefined {
+    return this.#byId.get(id);
+  }
+
+  expect(id: string, { addId, position, replace }: DeferredAdd): void {
+    const endedRef = this.#byId.get(id)?.endedRef;
+    this.forget(id);
+    const sinceMs = this.#clock.wallTimeMs();
+    const [oldest = id] = this.#byId
+      .set(id, { addId, position, replace, sinceMs, earlierRef: endedRef, endedRef })
+      .keys();
+    if (this.#byId.size > maxExpected) this.forget(oldest);
+  }
+
+  forget(id: string): void {
+    this.#byId.delete(id);
+  }
+}
+
+/**
+ * How the job that has an id relates to a deferred add:
+ *
+ * - `own`: it is that add's job, or keeps the id, so that the add is dropped.
+ * - `earlier`: it had ended before the add, or the add replaces it.
+ * - `unknown`: it may have absorbed the add as a duplicate, be a later job, or come from a relay that sends no add ids.
+ */
+export function classifyJob(job: StoredJob, expected: ExpectedJob): 'own' | 'earlier' | 'unknown' {
+  const { addId, position, replace, sinceMs, earlierRef } = expected;
+  if (position === undefined ? job.addId === addId : job.ref.startsWith(`${position}-`)) return 'own';
+  if (!replace && keepsId(job)) return 'own';
+  const timeMs = replace ? job.addedMs : (endOf(job) ?? Number.POSITIVE_INFINITY);
+  return job.ref === earlierRef || timeMs <= sinceMs ? 'earlier' : 'unknown';
+}
+
+export function keepsId(job: StoredJob): boolean {
+  return job.cancelledMs === undefined && lastHeader(job, jobHeaders.keepId) === 'true';
+}
+
+export function endOf(job: StoredJob): number | undefined {
+  return job.completedMs ?? job.failedMs;
+}

@@ -1,0 +1,154 @@
+// These are functions, because a test double of `Queue` would lack a new method, and a wrapper would drop a new filter.
+import { allJobStates } from '@streambus/kafka';
+import { is, type Rule, showValue } from '@streambus/runtime';
+import * as z from 'zod/mini';
+import type { StoredJob } from '../admin/operations/jobs.ts';
+import {
+  countJobs as count,
+  type JobRemoval,
+  pageJobs,
+  removeJobs as remove,
+  type SelectableJobState,
+} from '../admin/operations/select-jobs.ts';
+import { invalid } from '../support/errors/client-error.ts';
+import { check, optional, required } from '../support/options/schemas.ts';
+import type { ExactJobStatus, Queue, QueueCallOptions } from './queue.ts';
+import type { QueueCalls } from './queue-calls.ts';
+import { define, jobKey, time } from './queue-options.ts';
+
+/** Options of {@link countJobs}. */
+export interface CountJobsOptions extends QueueCallOptions {
+  /** Selects the jobs with this key. Default: all jobs, whatever the `key` of the queue object is. */
+  readonly key?: string | undefined;
+}
+
+/** Options of {@link listJobs}. */
+export interface ListJobsOptions extends CountJobsOptions {
+  /** Default: all states. */
+  readonly state?: SelectableJobState | readonly SelectableJobState[] | undefined;
+  /** From 1 to 1,000. Default 100. A page of large jobs has fewer. */
+  readonly limit?: number | undefined;
+  /** From the previous page. Pass the same `key` and `state` with it. */
+  readonly cursor?: string | undefined;
+}
+
+/** A page of {@link listJobs}. */
+export interface JobPage<Data = unknown, Result = unknown, Progress = unknown> {
+  readonly jobs: readonly ExactJobStatus<Data, Result, Progress>[];
+  /** The number of selected jobs on all pages. */
+  readonly total: number;
+  /** Undefined on the last page. */
+  readonly cursor: string | undefined;
+}
+
+/** The conditions of {@link removeJobs}. One that is present must not be `undefined`, which would select every job. */
+export interface RemoveJobsOptions {
+  /** Unfinished or finished states, not both. If `active` is among them, all are cancelled as by `cancel` with `abort`. */
+  readonly state: SelectableJobState | readonly SelectableJobState[];
+  readonly key?: string;
+  /** Selects only the job that `get` returns for this id. */
+  readonly id?: string;
+  /** Selects the finished jobs that ended before this time: a date, or Unix time in milliseconds. */
+  readonly before?: Date | number;
+}
+
+interface SelectableQueue {
+  readonly calls: QueueCalls;
+  toJob(stored: StoredJob): ExactJobStatus;
+}
+
+const selectable = new WeakMap<object, SelectableQueue>();
+
+export function registerSelectable(queue: object, parts: SelectableQueue): void {
+  selectable.set(queue, parts);
+}
+
+function partsOf(method: string, queue: object): SelectableQueue {
+  const parts = selectable.get(queue);
+  if (parts !== undefined) return parts;
+  throw invalid(`the queue of ${method} is ${showValue(queue)}; it must be a result of cluster.queue`);
+}
+
+const isState = (value: unknown): boolean => allJobStates.some((state) => state === value);
+const states: Rule = [
+  (value) => (Array.isArray(value) ? value.length > 0 && value.every(isState) : isState(value)),
+  `one of ${allJobStates.join(', ')}, or an array of some`,
+];
+const counting = () => ({ key: optional<string>(jobKey), signal: optional<AbortSignal>(is.signal) });
+const readCount = define<CountJobsOptions>('countJobs', () => z.object(counting()));
+const readList = define<ListJobsOptions>('listJobs', () =>
+  z.object({
+    ...counting(),
+    state: optional<ListJobsOptions['state']>(states),
+    limit: optional<number>(is.integer(1, 1000)),
+    cursor: optional<string>(is.nonEmptyString),
+  }),
+);
+type Removal = Omit<JobRemoval, 'beforeMs'> & { readonly before?: Date | number | undefined };
+const readRemove = define<Removal>('removeJobs', () =>
+  z.object({
+    state: required<RemoveJobsOptions['state']>(states),
+    key: optional<string>(jobKey),
+    id: optional<string>(is.nonEmptyString),
+    before: optional<Date | number>(time),
+  }),
+);
+
+/**
+ * Returns a page of a queue's jobs, the last added first. Its time does not grow with the queue.
+ *
+ * @throws ClientError `CLIENT_INVALID`; `CLIENT_UNSUPPORTED` below metadata level 19
+ */
+export async function listJobs<Input, Output, Result, Progress>(
+  queue: Queue<Input, Output, Result, Progress>,
+  options: ListJobsOptions = {},
+): Promise<JobPage<Input, Result, Progress>> {
+  const { calls, toJob } = partsOf('listJobs', queue);
+  const { signal, ...query } = readList(options);
+  const page = await calls.readState('list the jobs of', (transport) => pageJobs(transport, queue.name, query), signal);
+  // Queues are untyped internally.
+  return { ...page, jobs: page.jobs.map(toJob) } as JobPage<Input, Result, Progress>;
+}
+
+/**
+ * Counts the jobs of a queue or a key in each state. Completed and cancelled jobs count while they are kept.
+ *
+ * @throws ClientError `CLIENT_INVALID`; `CLIENT_UNSUPPORTED` below metadata level 19
+ */
+export async function countJobs<Input, Output, Result, Progress>(
+  queue: Queue<Input, Output, Result, Progress>,
+  options: CountJobsOptions = {},
+): Promise<Readonly<Record<SelectableJobState, number>>> {
+  const { calls } = partsOf('countJobs', queue);
+  const { signal, key } = readCount(options);
+  return await calls.readState('count the jobs of', (transport) => count(transport, queue.name, { key }), signal);
+}
+
+/**
+ * Cancels the unfinished jobs, or deletes the finished ones, that meet all conditions. It is not atomic.
+ *
+ * @returns their number, which can be too low after a lost response
+ * @throws ClientError `CLIENT_INVALID`; `CLIENT_UNSUPPORTED` below metadata level 19
+ */
+export async function removeJobs<Input, Output, Result, Progress>(
+  queue: Queue<Input, Output, Result, Progress>,
+  options: RemoveJobsOptions,
+): Promise<number> {
+  const { calls } = partsOf('removeJobs', queue);
+  check('the options of removeJobs', options, is.object);
+  const own = readRemove(options);
+  for (const name of ['key', 'id', 'before'] as const)
+    if (name in options && own[name] === undefined)
+      throw invalid(`${name} of removeJobs is undefined; to remove jobs without that condition, leave it out`);
+  const { before, ...rest } = own;
+  const removal = { ...rest, beforeMs: typeof before === 'object' ? before.getTime() : before };
+  const { name } = queue;
+  if (own.id === undefined) return await calls.call('remove jobs of', (transport) => remove(transport, name, removal));
+  const result = await calls.callInOrder(
+    own.id,
+    'remove',
+    async (transport) => (await remove(transport, name, removal)) || 'not-found',
+    undefined,
+  );
+  return result === 'not-found' ? 0 : 1;
+}

@@ -1,0 +1,112 @@
+import { once } from 'node:events';
+import { countJobs, type JobAttempt, JobCancelledError, listJobs, removeJobs } from '@streambus/client';
+import { expect, it, vi } from 'vitest';
+import { createHeldHandler, drain, hourMs, noJobs, quiet, startJobBroker } from './support/job-queues.ts';
+
+const kept = { keepMs: hourMs };
+const none = { ...noJobs, completed: 0, cancelled: 0 };
+
+it('lists, counts and removes the jobs of one key', async () => {
+  const { broker, cluster } = await startJobBroker();
+  const queue = cluster.queue<number>('imports', kept);
+  await Promise.all([0, 1, 2, 3, 4, 5].map((n) => queue.add(n, { id: `j${n}`, key: n % 2 ? 'odd' : 'even' })));
+  const page = await listJobs(queue, { key: 'even', limit: 2 });
+  expect(page).toMatchObject({ total: 3, jobs: [{ data: 4 }, { data: 2 }] });
+  expect(await listJobs(queue, { key: 'even', cursor: page.cursor })).toMatchObject({
+    jobs: [{ data: 0 }],
+    cursor: undefined,
+  });
+  for (const wrong of [
+    { key: undefined },
+    { keys: ['odd'] },
+    { before: new Date() },
+    { state: [] },
+    { state: ['waiting', 'failed'] },
+  ])
+    await expect(removeJobs(queue, { state: 'waiting', ...wrong } as never)).rejects.toMatchObject({
+      code: 'CLIENT_INVALID',
+    });
+  expect(await removeJobs(queue, { state: ['waiting', 'delayed'], key: 'odd' })).toBe(3);
+  queue.work(() => {});
+  await drain(broker, queue);
+  expect(await countJobs(queue, { key: 'even' })).toEqual({ ...none, completed: 3 });
+  expect(await queue.get('j0')).toMatchObject({ startedAt: expect.any(Date), maxAttempts: 5 });
+  const remove = (conditions: object) => removeJobs(queue, { state: 'completed', ...conditions });
+  expect([await remove({ id: 'j0', key: 'odd' }), await remove({ id: 'j0' })]).toEqual([0, 1]);
+  expect([await remove({ before: new Date(0) }), await remove({ before: broker.now() + hourMs })]).toEqual([0, 2]);
+});
+
+it('merges the pages of several partitions, while jobs are added', async () => {
+  const { cluster } = await startJobBroker();
+  const queue = cluster.queue<number>('imports', { partitions: 3 });
+  const all = Array.from({ length: 10 }, (_, n) => n);
+  for (const n of all) await queue.add(n, { id: `j${n}` });
+  const jobs = [];
+  let [cursor, total]: [string | undefined, number] = [undefined, 10];
+  do {
+    const page: Awaited<ReturnType<typeof listJobs>> = await listJobs(queue, { limit: 3, cursor });
+    expect(page.total).toBe(total);
+    jobs.push(...page.jobs);
+    cursor = page.cursor;
+    await queue.add(total++);
+  } while (cursor !== undefined);
+  expect(jobs.map(({ data }) => data).toSorted()).toEqual(all);
+  expect(jobs).toEqual(jobs.toSorted((one, other) => +other.addedAt - +one.addedAt));
+});
+
+it('aborts the handler of a cancelled job, shows the job, and continues with its key', async () => {
+  const { cluster } = await startJobBroker();
+  const queue = cluster.queue('reports', { ...kept, key: 'acme' });
+  for (const id of ['slow', 'next']) await queue.add(null, { id });
+  const [running, onError, onCompleted] = [Promise.withResolvers<JobAttempt>(), vi.fn(), vi.fn()];
+  const worker = queue.work({ onError, onCompleted }, async ({ id }, attempt) => {
+    running.resolve(attempt);
+    if (id === 'slow') await once(attempt.signal, 'abort');
+  });
+  const { signal } = await running.promise;
+  expect([await queue.cancel('slow'), await queue.cancel('slow', { abort: true })]).toEqual(['active', 'cancelled']);
+  await expect(queue.result('slow')).rejects.toMatchObject({
+    code: 'JOB_FAILED',
+    job: { cancelledAt: expect.any(Date) },
+  });
+  await queue.result('next');
+  await worker.close();
+  expect(signal.reason).toBeInstanceOf(JobCancelledError);
+  expect([onError.mock.calls, onCompleted.mock.calls.length, await queue.retryFailed()]).toEqual([[], 1, 0]);
+  expect(await countJobs(queue)).toEqual({ ...none, completed: 1, cancelled: 1 });
+  expect(await (await queue.get('slow'))?.delete?.()).toBe('deleted');
+});
+
+it('tells the adds of one id apart, and keeps an id taken', async () => {
+  const { cluster } = await startJobBroker();
+  const queue = cluster.queue('reports', kept);
+  queue.work(quiet, ({ data }) => data ?? { url: '/a', mean: Number.NaN });
+  await queue.add(1, { id: 'a', addId: 'first' });
+  expect([await queue.result('a', { addId: 'first' }), await queue.get('a', { addId: 'other' })]).toEqual([
+    1,
+    undefined,
+  ]);
+  const { result } = await cluster.transaction('orders', async (transaction) => {
+    await transaction.add(queue, 2, { id: 'a', keepId: true });
+    const result = queue.result('a', { waitForJobMs: hourMs });
+    expect(await queue.get('a')).toMatchObject({ result: 1 });
+    return { result };
+  });
+  expect([await result, await queue.add(3, { id: 'a' })]).toEqual([2, { id: 'a', added: false }]);
+  await queue.add(null, { id: 'a', replace: true });
+  await expect(queue.result('a')).rejects.toMatchObject({ job: { result: { url: '/a', mean: null } } });
+});
+
+it("never overlaps the runs of a schedule that inherits its key's concurrency", async () => {
+  const { broker, cluster } = await startJobBroker();
+  const queue = cluster.queue('reports', { key: 'acme', keyConcurrency: 10 });
+  await queue.schedule('sync', { everyMs: hourMs, skipMissed: false });
+  await broker.advanceTime(3 * hourMs);
+  await queue.add(null, { id: 'other' });
+  const { started, handler, finish } = createHeldHandler();
+  const worker = queue.work({ concurrency: 10 }, handler);
+  await expect.poll(() => started).toContain('other');
+  expect(started).toHaveLength(2);
+  worker.pause();
+  started.forEach(finish);
+});
