@@ -113,6 +113,8 @@ const jobOptionHeaders: readonly string[] = [
   jobHeaders.key,
   jobHeaders.keyConcurrency,
   jobHeaders.priority,
+  jobHeaders.keepId,
+  jobHeaders.serial,
 ];
 
 /**

@@ -31,24 +31,22 @@ interface JobRules {
   readonly maxJobBytes: number;
   /** The metadata level. */
   readonly level: number;
-  readonly isSchedule?: boolean;
 }
 
-function findUnsupported({ features, addId }: JobOptions, { level, isSchedule }: JobRules): string | undefined {
+function findUnsupported({ features }: JobOptions, level: number): string | undefined {
   if (features !== undefined && level < jobFeaturesFromLevel) return needsUpgrade;
   if ((features?.keepsId || features?.series) && level < jobControlFromLevel)
     return `the headers ${jobHeaders.keepId} and ${jobHeaders.serial} need metadata level ${jobControlFromLevel}; finish the upgrade of the cluster first`;
-  return isSchedule && addId ? `the header ${jobHeaders.addId} names one add, so a schedule cannot have it` : undefined;
+  return undefined;
 }
 
 /** Validates the sizes and headers of a producer's records. @param section - without compression @throws KafkaError */
 export async function checkJobs(
   section: Uint8Array,
   { maxDelayMs, rateLimit: { partitionCount } }: QueueSettings,
-  rules: JobRules,
+  { maxJobBytes, level }: JobRules,
   clock: Clock,
 ): Promise<RefusedBatch | { readonly kind: 'valid'; readonly hasIds: boolean; readonly hasKeys: boolean }> {
-  const { maxJobBytes } = rules;
   const nowMs = clock.wallTimeMs();
   const turns = createTurns(clock, undefined, recordsPerClockRead);
   const recordErrors: RecordError[] = [];
@@ -68,7 +66,7 @@ export async function checkJobs(
     }
     if (turns.isOver()) await turns.next();
     const options = readJobOptions(headersOf(section, cursor), nowMs);
-    const { id, addId, dueMs, features, problem = findUnsupported(options, rules) } = options;
+    const { id, addId, dueMs, features, problem = findUnsupported(options, level) } = options;
     hasIds ||= (id ?? addId) !== undefined;
     hasKeys ||= features?.key !== undefined;
     if (problem !== undefined) recordErrors.push({ index, message: problem });

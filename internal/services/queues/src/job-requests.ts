@@ -86,7 +86,7 @@ export function executeRequest(
     case 'count':
       return countJobs(queue, request);
     case 'watch':
-      return queue.aborts.next(request.aborted ?? []).then((aborted) => ({ aborted }));
+      return queue.aborts.next(request.aborted ?? [], request.hurried).then((aborted) => ({ aborted }));
     case 'abort':
       return abort(queue, rowsToChange(queue, state, request));
     case 'retry':

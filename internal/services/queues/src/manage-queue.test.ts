@@ -1,4 +1,4 @@
-import { errorCodes, queueActions } from '@streambus/kafka';
+import { allQueueActions, errorCodes, queueActions } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { manageQueueApi } from './manage-queue.ts';
 
@@ -29,3 +29,19 @@ it.each([
     });
   },
 );
+
+it.each([
+  ['page', {}, 'read'],
+  ['watch', {}, 'read'],
+  ['count', {}, 'describe'],
+  ['count', { key: Buffer.from('a') }, 'read'],
+  ['abort', { id: 'a' }, 'write'],
+  ['abort', { key: Buffer.from('a') }, 'delete'],
+  ['cancel', { key: Buffer.from('a') }, 'delete'],
+] as const)('%s with %j needs the permission to %s', async (action, fields, needed) => {
+  const call = { allows: (operation: string) => operation !== needed, client: { apiVersion: 3 } };
+  const request = { action: allQueueActions.indexOf(action), topic: 'mail', state: 0, id: null, ...fields };
+  expect(await manageQueueApi.handle(request as never, call as never)).toMatchObject({
+    errorCode: errorCodes.TOPIC_AUTHORIZATION_FAILED,
+  });
+});

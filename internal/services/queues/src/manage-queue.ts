@@ -99,11 +99,12 @@ export const manageQueueApi: ServiceApi<QueueService> = defineApi({
     if (mirroredBy !== undefined && isChange(action))
       return refused('POLICY_VIOLATION', `${name} is read-only while the mirror ${mirroredBy} copies it`);
     const writeOnly = isOnlyOwn ? `${client.principal.type}:${client.principal.name}` : undefined;
+    const hurried = action === 'watch' ? new Promise<void>((resolve) => client.onHurry(resolve)) : undefined;
     const result = await (await load()).execute(
       partition,
       action,
       state,
-      { ...request, showsCompleted, showsCancelled },
+      { ...request, showsCompleted, showsCancelled, hurried },
       writeOnly,
     );
     if (result === 'TOPIC_AUTHORIZATION_FAILED') return lacksRead(action, name, id);

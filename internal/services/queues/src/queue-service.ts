@@ -182,7 +182,7 @@ export class QueueService {
     const { store, clock } = this.#context;
     const topic = store.state.topics.get(name);
     if (topic === undefined) return undefined;
-    const rules = { maxJobBytes: Number.POSITIVE_INFINITY, level: this.#level, isSchedule: true };
+    const rules = { maxJobBytes: Number.POSITIVE_INFINITY, level: this.#level };
     const settings = readQueueSettings(store.state, topic);
     const checked = await checkJobs(batch.subarray(batchHeaderBytes), settings, rules, clock);
     return checked.kind === 'refused' ? checked : undefined;

@@ -14,6 +14,8 @@ export interface JobRequest extends RequestOf<typeof manageQueue> {
   readonly showsCompleted: boolean;
   /** Without it, a cancelled job is active until its lease ends, and then absent. */
   readonly showsCancelled?: boolean;
+  /** Ends the wait of `watch`, so that it holds up neither a shutdown nor other requests of its connection. */
+  readonly hurried?: Promise<void> | undefined;
 }
 
 export interface SelectedRows {
@@ -85,8 +87,8 @@ function rowsOfAdd(queue: LoadedQueue, addId: string, request: JobRequest): numb
 }
 
 /**
- * The jobs with an id or a ref. An id names its completed or cancelled job alone, unless it has unfinished ones. Otherwise
- * it names those, and after them the one that failed last.
+ * The jobs with an id or a ref. An id names its completed or cancelled job, and after it a replaced one that still runs.
+ * Otherwise it names its unfinished jobs, and after them the one that failed last.
  */
 function rowsWith(queue: LoadedQueue, id: string, request: JobRequest): number[] {
   const { table } = queue.log.state;
@@ -100,7 +102,7 @@ function rowsWith(queue: LoadedQueue, id: string, request: JobRequest): number[]
   const unfinished = newestFirst(queue, request, table.unfinishedWith(bytes));
   const isWanted = filterOf(table, request, statesOf(request) ?? allJobStates);
   const completed = newestFirst(queue, request, table.ids.completedWith(bytes)).find(isWanted);
-  if (unfinished.length === 0 && completed !== undefined) return [completed];
+  if (completed !== undefined && unfinished.every((row) => table.isReplaced(row))) return [completed, ...unfinished];
   return [...unfinished, ...visibleRows(queue, request, [table.ids.failedWith(bytes)])];
 }
 

@@ -112,16 +112,22 @@ describe('a key', () => {
     expect([await startAll(), await request('describe')]).toMatchObject(['x', { heldJobs: 1, heldUntilMs: 0 }]);
   });
 
-  it('waits for the replaced job of its next one', async () => {
-    await using world = await createWorld(1);
-    const { add, fetchOne, acknowledge, runAll } = stepsOf(world);
-    await add({ value: 'old', id: 'a1' });
-    const old = await fetchOne();
-    await add(...keyed('a1 a2', { replace: true, keyConcurrency: 2 }));
-    expect(await runAll()).toBe('');
-    await acknowledge(old, accept);
-    expect(await runAll()).toBe('a1 a2');
-  });
+  it.each([
+    [1, '', 'a1 a2'],
+    [2, 'a2', 'a1'],
+  ])(
+    'waits for the replaced job of its next one only if that runs alone; concurrency: %i',
+    async (keyConcurrency, before, after) => {
+      await using world = await createWorld(1);
+      const { add, fetchOne, acknowledge, runAll } = stepsOf(world);
+      await add({ value: 'old', id: 'a1' });
+      const old = await fetchOne();
+      await add(...keyed('a1 a2', { replace: true, keyConcurrency }));
+      expect(await runAll()).toBe(before);
+      await acknowledge(old, accept);
+      expect(await runAll()).toBe(after);
+    },
+  );
 
   it('keeps its order when more jobs fall due than one turn promotes', async () => {
     await using world = await createWorld(1, {}, { segmentBytes: 1e6 });

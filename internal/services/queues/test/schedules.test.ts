@@ -50,6 +50,9 @@ it('a schedule with an id skips runs while one is unfinished, and one with a key
 });
 
 it.each([
+  [queueConfig, 1, { [jobHeaders.keepId]: 'true' }, 'needs the headers streambus.job.id'],
+  [queueConfig, 1, { [jobHeaders.serial]: 'true' }, 'needs the header streambus.job.key'],
+  [queueConfig, 1, { [jobHeaders.addId]: 'a' }, 'a schedule cannot have the header'],
   [queueConfig, 1, { [jobHeaders.priority]: '1' }, 'it must be one of high, normal, low'],
   [queueConfig, 2, { [jobHeaders.key]: 'a' }, 'needs a queue with one partition; this one has 2'],
   [queueConfig, 2, { [jobHeaders.id]: 'a' }, 'needs a key, because the queue has several partitions'],

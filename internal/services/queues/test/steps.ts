@@ -1,9 +1,12 @@
-import { jobHeaders, type StoredJobState, storedJobStates } from '@streambus/kafka';
+import { allJobStates, jobHeaders } from '@streambus/kafka';
+import type { ShownState } from '../src/table/job-rows.ts';
 import { accept, type HeldJob, type NewJob, type World } from './world.ts';
 
 export const day = 86_400_000;
 
-export interface FeatureJob extends Omit<NewJob, 'headers'> {
+export interface FeatureJob extends NewJob {
+  readonly addId?: string;
+  readonly keepId?: boolean;
   readonly keepMs?: number;
   readonly key?: string;
   readonly keyConcurrency?: number;
@@ -12,7 +15,7 @@ export interface FeatureJob extends Omit<NewJob, 'headers'> {
 
 export interface ShownJob {
   readonly value: string;
-  readonly state: StoredJobState | undefined;
+  readonly state: ShownState | undefined;
   readonly output: string | undefined;
   readonly error: string | undefined;
   readonly timeMs: number;
@@ -24,15 +27,17 @@ export interface ShownJob {
   readonly holds: number | undefined;
 }
 
-export function withHeaders({ keepMs, key, keyConcurrency, priority, ...job }: FeatureJob): NewJob {
+export function withHeaders({ addId, keepId, keepMs, key, keyConcurrency, priority, ...job }: FeatureJob): NewJob {
   const all = [
+    [jobHeaders.addId, addId],
+    [jobHeaders.keepId, keepId],
     [jobHeaders.keepMs, keepMs],
     [jobHeaders.key, key],
     [jobHeaders.keyConcurrency, keyConcurrency],
     [jobHeaders.priority, priority],
   ] as const;
   const headers = all.flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)] as const]));
-  return { ...job, headers: Object.fromEntries(headers) };
+  return { ...job, headers: { ...job.headers, ...Object.fromEntries(headers) } };
 }
 
 /** Jobs whose key is the first letter of their name. */
@@ -59,7 +64,7 @@ export function stepsOf(world: World) {
     const { jobs = [] } = await request(...call);
     return jobs.map(({ value, state, output, failure, timeMs, attempts, crashes, worker, ...flags }) => ({
       value: String(value && Buffer.from(value)),
-      state: storedJobStates[state],
+      state: allJobStates[state],
       output: output ? Buffer.from(output).toString() : undefined,
       error: failure.length === 0 ? undefined : JSON.parse(Buffer.from(failure).toString()).message,
       timeMs,

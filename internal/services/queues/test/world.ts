@@ -1,13 +1,12 @@
 import type { Acknowledgement } from '@streambus/coordinator';
 import type { AcquireLimits, SharedPartition } from '@streambus/handlers';
 import {
+  allQueueActions,
   createCompression,
   decodeRecords,
   encodeRecordBatch,
   jobHeaders,
   jobStates,
-  type QueueAction,
-  queueActions,
   type RecordBatchOptions,
   type StoredJobState,
   storedJobStates,
@@ -23,6 +22,7 @@ import {
 } from '@streambus/runtime/testing';
 import type { ServiceContext } from '@streambus/service';
 import { QueueService } from '../src/queue-service.ts';
+import type { JobAction, JobRequest } from '../src/select-jobs.ts';
 import type { QueueResult } from '../src/show-jobs.ts';
 
 export const lockMs = 30_000;
@@ -162,15 +162,8 @@ export async function createWorld(
   }
 
   async function request(
-    action: QueueAction,
-    target: {
-      id?: string;
-      state?: StoredJobState;
-      fromOffset?: number;
-      writeOnly?: string;
-      text?: string;
-      showsCompleted?: boolean;
-    } = {},
+    action: JobAction,
+    target: Partial<Omit<JobRequest, 'state'>> & { state?: StoredJobState; writeOnly?: string } = {},
   ) {
     const { id = null, state = 'waiting', fromOffset = 0, text = '', showsCompleted = true } = target;
     const fields = {
@@ -183,8 +176,10 @@ export async function createWorld(
       beforeMs: Number.MAX_SAFE_INTEGER,
       showsCompleted,
       isExact: false,
+      showsCancelled: showsCompleted,
+      ...target,
     };
-    const codes = { action: queueActions.indexOf(action), state: storedJobStates.indexOf(state) };
+    const codes = { action: allQueueActions.indexOf(action), state: storedJobStates.indexOf(state) };
     const result = await service.execute(partition, action, state, { ...fields, ...codes }, target.writeOnly);
     if (typeof result === 'string') throw new Error(result);
     return result;

@@ -16,7 +16,7 @@ export class AbortWatch {
   }
 
   /** The offsets of the cancelled jobs that are leased, once there is an unknown one or the wait ends. @throws PartitionError */
-  async next(knownOffsets: readonly number[]): Promise<number[]> {
+  async next(knownOffsets: readonly number[], hurried?: Promise<void>): Promise<number[]> {
     const unknown = new Set(this.#offsets);
     for (const offset of knownOffsets) unknown.delete(offset);
     if (unknown.size > 0) return this.#offsets;
@@ -24,6 +24,7 @@ export class AbortWatch {
     const wake = (): void => woken.resolve();
     const timer = this.#clock.setTimer(maxWaitMs, wake);
     this.#waiting.add(wake);
+    void hurried?.then(wake);
     await woken.promise;
     timer.cancel();
     this.#waiting.delete(wake);

@@ -139,10 +139,10 @@ export class Outcomes {
     };
   }
 
-  /** Adds what is stored only with a job that has ended. */
+  /** Adds what is stored only when a job with `keepMs` ends. */
   withEnd({ row, holder }: Attempt, change: JobChange): JobChange {
     const hasEnded = change.type === changeTypes.completed || change.type === changeTypes.failed;
-    if (!hasEnded || !this.#dependencies.hasJobControl()) return change;
+    if (!hasEnded || columnOf(this.#table, row, 'keepMs') === 0 || !this.#dependencies.hasJobControl()) return change;
     return { ...change, startedMs: Math.floor(holder.startedMs), keepsId: columnOf(this.#table, row, 'keepsId') > 0 };
   }
 

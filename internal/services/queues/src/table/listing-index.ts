@@ -1,8 +1,10 @@
+import { assert } from '@streambus/runtime';
 import type { JobKey } from './job-key.ts';
 import type { JobRows, ShownState } from './job-rows.ts';
 import { type IsBefore, SortedRows } from './sorted-rows.ts';
 
 const entryBytes = 12;
+const rowsPerGroup = 100_000;
 
 /** The jobs in some states that were added below an offset. */
 export interface Selection {
@@ -16,41 +18,57 @@ export interface Selection {
  * For each state, the rows in the order of their origins: either all, or those with keys, sorted by key first. Rows
  * themselves are not in that order, because a move gives a job a new one.
  *
- * It is built while the table changes, and follows the changes of the rows that the build has passed.
+ * It is built while the table changes: a row enters with its next change, or when the build reaches it.
  */
 export class ListingIndex {
   readonly #rows: JobRows<JobKey>;
   readonly #isByKey: boolean;
   readonly #byState = new Map<ShownState, SortedRows>();
-  readonly #unindexed: Iterator<number, void>;
-  #lastBuiltRow = -1;
+  readonly #steps: Iterator<void, void>;
+  #isBuilt = false;
   #size = 0;
 
   constructor(rows: JobRows<JobKey>, isByKey: boolean) {
     this.#rows = rows;
     this.#isByKey = isByKey;
-    this.#unindexed = rows.from(0);
+    this.#steps = this.#build();
   }
 
   get memoryBytes(): number {
     return this.#size * entryBytes;
   }
 
-  /** Indexes one more row. @returns false once the index is complete */
+  /** Takes one short step. @returns false once the index is complete */
   buildNext(): boolean {
-    const { done, value } = this.#unindexed.next();
-    this.#lastBuiltRow = done ? Number.POSITIVE_INFINITY : value;
-    if (!done) this.update(value, 'add');
-    return !done;
+    return this.#steps.next().done !== true;
+  }
+
+  /** Adds the rows of a key together, because searches all over the index would mostly miss the CPU's cache. */
+  *#build(): Generator<void, void> {
+    const unseen = this.#rows.from(0);
+    for (let count = rowsPerGroup; count === rowsPerGroup; ) {
+      const byKey = new Map<string | undefined, number[]>();
+      for (count = 0; count < rowsPerGroup; count++) {
+        const { done, value: row } = unseen.next();
+        if (done) break;
+        const key = this.#keyOf(row);
+        const rows = byKey.get(key) ?? [];
+        if (rows.push(row) === 1) byKey.set(key, rows);
+        yield;
+      }
+      for (const rows of byKey.values()) for (const row of rows) yield this.update(row, 'add');
+    }
+    this.#isBuilt = true;
   }
 
   /** A row is removed before its state changes, and added afterwards. */
   update(row: number, change: 'add' | 'remove'): void {
-    const state = row > this.#lastBuiltRow ? undefined : this.#rows.shownStateOf(row);
+    const state = this.#rows.shownStateOf(row);
     const key = state && this.#keyOf(row);
     if (state === undefined || key === undefined) return;
-    this.#of(state)[change](row, this.#before(key, this.#rows.originOf(row)));
-    this.#size += change === 'add' ? 1 : -1;
+    const isChanged = this.#of(state)[change](row, this.#before(key, this.#rows.originOf(row)));
+    assert(isChanged || !this.#isBuilt, 'a row keeps its place while it is indexed');
+    if (isChanged) this.#size += change === 'add' ? 1 : -1;
   }
 
   count({ key, states, belowOrigin }: Selection): number {

@@ -1,5 +1,3 @@
-import { assert } from '@streambus/runtime';
-
 const maxChunkRows = 1024;
 
 /** Names a place in the order: it is true for the rows before that place, and false for all others. */
@@ -8,29 +6,37 @@ export type IsBefore = (row: number) => boolean;
 /** A sorted array of rows, in chunks, so that a change moves few entries. No chunk is empty. */
 export class SortedRows {
   readonly #chunks: number[][] = [];
+  /** The chunk of the previous search. Consecutive changes are often neighbors. */
+  #recent = 0;
 
-  /** @param isBefore - the place of the row */
-  add(row: number, isBefore: IsBefore): void {
+  /** @param isBefore - the place of the row @returns false if it was present */
+  add(row: number, isBefore: IsBefore): boolean {
     const index = this.#chunkAt(isBefore);
     const chunk = this.#chunks[index];
     if (chunk === undefined) {
       this.#chunks.push([row]);
-      return;
+      return true;
     }
-    chunk.splice(countBefore(chunk, isBefore), 0, row);
+    const at = countBefore(chunk, isBefore);
+    if (chunk[at] === row) return false;
+    chunk.splice(at, 0, row);
     if (chunk.length > maxChunkRows)
       this.#chunks.splice(index, 1, chunk.slice(0, maxChunkRows / 2), chunk.slice(maxChunkRows / 2));
+    return true;
   }
 
-  remove(row: number, isBefore: IsBefore): void {
+  /** @returns false if the row was absent */
+  remove(row: number, isBefore: IsBefore): boolean {
     const index = this.#chunkAt(isBefore);
     const chunk = this.#chunks[index] ?? [];
-    const [removed] = chunk.splice(countBefore(chunk, isBefore), 1);
-    assert(removed === row, 'a row keeps its place while it is indexed');
+    const at = countBefore(chunk, isBefore);
+    if (chunk[at] !== row) return false;
+    chunk.splice(at, 1);
     const previous = this.#chunks[index - 1];
     if (chunk.length === 0) this.#chunks.splice(index, 1);
     else if (previous !== undefined && previous.length + chunk.length <= maxChunkRows / 2)
       this.#chunks.splice(index - 1, 2, previous.concat(chunk));
+    return true;
   }
 
   /** The number of rows between two places. */
@@ -57,8 +63,11 @@ export class SortedRows {
 
   /** The chunk with the first row after a place, or else the last chunk. */
   #chunkAt(isBefore: IsBefore): number {
+    const recent = this.#chunks[this.#recent];
+    if (recent !== undefined && !isBefore(recent.at(-1) ?? 0) && isBefore(recent[0] ?? 0)) return this.#recent;
     const before = countBefore(this.#chunks, (chunk) => isBefore(chunk.at(-1) ?? 0));
-    return Math.min(before, this.#chunks.length - 1);
+    this.#recent = Math.min(before, this.#chunks.length - 1);
+    return this.#recent;
   }
 }
 

@@ -12,13 +12,13 @@ import {
 } from '@streambus/client/admin';
 import { requestProducerId } from '@streambus/client/tools';
 import { encodeRecordBatch, type KafkaRecord } from '@streambus/kafka';
-import { isQueue, type Topic } from '@streambus/metadata';
+import { isQueue, jobControlFromLevel, type Topic } from '@streambus/metadata';
 import { rethrowProgrammingError, toError } from '@streambus/runtime';
 import type { ClusterAccess, Clusters } from './cluster-access.ts';
 import { CopyMarker } from './copy-marker.ts';
 import { produce, sizeOf } from './copy-records.ts';
 import type { TopicPlan } from './plan-topic.ts';
-import { hasKey, readSavedJobs, type SavedJobs } from './saved-jobs.ts';
+import { hasKey, needsJobControl, readSavedJobs, type SavedJobs } from './saved-jobs.ts';
 
 export interface SavedQueue extends Topic {
   readonly earlierTopic: RestoreReport['earlierTopic'];
@@ -106,7 +106,7 @@ async function findOrCreate({ name, partitions, replicas, initial }: TopicPlan, 
 async function findObstacle(
   queue: TopicMetadata | undefined,
   saved: Topic,
-  { isPaused }: SavedJobs,
+  { isPaused, partitions }: SavedJobs,
   { link }: ClusterAccess,
 ): Promise<string | undefined> {
   if (queue === undefined) return 'is not known to all brokers yet; try again';
@@ -115,6 +115,8 @@ async function findObstacle(
   // Clients find a job by the hash of its id.
   if (queue.partitions.length !== saved.partitions.length)
     return `must have as many partitions as the saved queue: ${saved.partitions.length}`;
+  if (!queue.hasJobControl && partitions.some((jobs) => jobs.some(needsJobControl)))
+    return `needs metadata level ${jobControlFromLevel} for jobs with keepId and for runs that must not overlap; upgrade its brokers`;
   const now = await withRetries(link, `describe ${queue.name}`, (transport) => describeQueue(transport, queue.name));
   return isPaused && !now.isPaused ? 'would run the jobs of a paused queue; pause it first' : undefined;
 }

@@ -78,6 +78,11 @@ export function hasKey({ headers }: Pick<ListedJob, 'headers'>): boolean {
   return headers.some(({ key }) => key === jobHeaders.key);
 }
 
+/** Earlier brokers would ignore these headers. */
+export function needsJobControl({ headers }: Pick<ListedJob, 'headers'>): boolean {
+  return headers.some(({ key }) => key === jobHeaders.keepId || key === jobHeaders.serial);
+}
+
 /** Sorts by due time. A retry changes that, so jobs with keys keep their stored order among themselves. */
 function sortJobs(jobs: readonly KafkaRecord[]): KafkaRecord[] {
   const keyed = jobs.filter(hasKey).sort((one, other) => other.offset - one.offset);

@@ -160,8 +160,7 @@ export class LogModel {
     this.#rules.touch(job, this.#at);
     const hasEnded = change.type === changeTypes.failed ? !job.isReplaced : isCompletion(change);
     for (const other of hasEnded && job.state === 'active' ? this.stored : [])
-      if (other.state === 'failed' && other.plan.id === job.plan.id && other.origin < job.origin)
-        other.isSuperseded = true;
+      if (other.state === 'failed' && other.plan.id === job.plan.id && isEarlier(other, job)) other.isSuperseded = true;
     if (change.type === changeTypes.started) this.#start(job, change);
     else if (change.type === changeTypes.progress) this.#saveProgress(job, change);
     // The job was replaced while an operator's change was being written.
@@ -246,4 +245,9 @@ export class LogModel {
   #report(invariant: number, what: string): void {
     this.violations.push(`${invariant}: at offset ${this.#at}, ${what}`);
   }
+}
+
+/** The jobs of a transaction exist from its commit on. */
+function isEarlier(one: ModelJob, other: ModelJob): boolean {
+  return (one.addedAt - other.addedAt || one.origin - other.origin) < 0;
 }

@@ -25,6 +25,8 @@ export class StartRules {
   readonly #report: (invariant: number, what: string) => void;
   /** The offset of the last batch that may have blocked a key, or taken its turn. */
   readonly #touchedAt = new Map<string, number>();
+  /** The offset of the last change of another job with the same id. */
+  readonly #twinChangedAt = new Map<ModelJob, number>();
   /** For the first job of each startable key, the keys that have started a job since. */
   #passedBy = new Map<ModelJob, Set<string>>();
   #started: ModelJob[] = [];
@@ -55,7 +57,11 @@ export class StartRules {
 
   /** Notes a change of a job. It concerns the jobs with its id too, because they wait for its lease. */
   touch(job: ModelJob, offset: number): void {
-    for (const each of this.#jobs) if (each.plan.id === job.plan.id) this.#touchedAt.set(keyOf(each), offset);
+    for (const each of this.#jobs) {
+      if (each.plan.id !== job.plan.id) continue;
+      this.#touchedAt.set(keyOf(each), offset);
+      if (each !== job) this.#twinChangedAt.set(each, offset);
+    }
   }
 
   /** Call it before the job becomes active. */
@@ -84,7 +90,9 @@ export class StartRules {
   }
 
   #checkOrder(): void {
-    const due = this.#jobs.filter((job) => this.#isDue(job) && !this.#started.includes(job)).sort(compare);
+    const due = this.#jobs
+      .filter((job) => this.#isDue(job) && !this.#started.includes(job) && !this.#mayBePassed(job))
+      .sort(compare);
     const firsts = [...Map.groupBy(due, keyOf).values()].flatMap(([first]) => first ?? []);
     const startable = firsts.filter((job) => this.#isStartable(job));
     this.#passedBy = new Map(startable.map((job) => [job, this.#passedBy.get(job) ?? new Set()]));
@@ -103,6 +111,13 @@ export class StartRules {
 
   #isDue({ state, timeMs, readyAt }: ModelJob): boolean {
     return readyAt < this.#knownOffset && (state === 'waiting' || (state === 'delayed' && timeMs <= this.#earliestMs));
+  }
+
+  /** Above a concurrency of 1, later jobs pass one that waits for the lease of its id. */
+  #mayBePassed(job: ModelJob): boolean {
+    if ((job.plan.keyConcurrency ?? 1) === 1) return false;
+    if ((this.#twinChangedAt.get(job) ?? -1) >= this.#knownOffset) return true;
+    return this.#jobs.some(({ state, plan }) => state === 'active' && plan.id === job.plan.id);
   }
 
   #isTouched(job: ModelJob): boolean {

@@ -1,5 +1,5 @@
 import { warn } from '../../output/warning.ts';
-// Serves target clusters below metadata level 16. A broker of 0.2.0 copies the log of a queue that it cannot load, and
+// Serves target clusters below metadata level 19. An earlier broker copies the log of a queue that it cannot load, and
 // reports the copy as complete.
 
 import { type AdminTransport, ClientError, describeQueue, readMetadata } from '@streambus/client/admin';
@@ -28,8 +28,8 @@ export async function withUnusableQueues(options: CommonOptions, context: CliCon
   };
   const metadata = await readMetadata(transport, names).catch(onError);
   const missing = [...mirror.missing];
-  for (const { name, isQueue, hasJobFeatures } of metadata?.topics.values() ?? []) {
-    if (!isQueue || hasJobFeatures || (await canLoad(transport, context, name).catch(onError)) !== false) continue;
+  for (const { name, isQueue, hasJobControl } of metadata?.topics.values() ?? []) {
+    if (!isQueue || hasJobControl || (await canLoad(transport, context, name).catch(onError)) !== false) continue;
     missing.push({
       kind: unusableQueue,
       topic: name,

@@ -1,0 +1,226 @@
+import { allJobStates, jobHeaders } from '@streambus/kafka';
+import { jobControlFromLevel } from '@streambus/metadata';
+import { describe, expect, it } from 'vitest';
+import type { ShownState } from '../src/table/job-rows.ts';
+import { day, disruptions, keyed, stepsOf } from './steps.ts';
+import { accept, createWorld, lockMs, reject, release, renew, type World } from './world.ts';
+
+const maskOf = (...states: ShownState[]): number =>
+  states.reduce((mask, state) => mask | (1 << allJobStates.indexOf(state)), 0);
+const key = Buffer.from('a');
+
+async function page(world: World, target: Parameters<World['request']>[1] = {}): Promise<string> {
+  return (await stepsOf(world).show('page', target)).map(({ value }) => value).join(' ');
+}
+
+describe.each(disruptions.filter(([name]) => name !== 'a move'))('after %s', (_name, disrupt) => {
+  it('a stored job has its add id, its kept id, its key and its start', async () => {
+    await using world = await createWorld(1);
+    const { add, fetchOne, acknowledge, request, show, runAll } = stepsOf(world);
+    const jobs = keyed('a1 a2 a3', { keepMs: day, keepId: true }).map((job) => ({ ...job, addId: `add-${job.id}` }));
+    await add(...jobs);
+    const starts: unknown[] = [];
+    for (const type of [accept, reject, release]) {
+      const job = await fetchOne();
+      starts.unshift((await request('get', { id: job.value })).jobs?.[0]?.startedMs);
+      if (type === release) await request('abort', { id: job.value });
+      await acknowledge(job, type);
+    }
+    await disrupt(world);
+    expect(starts).not.toContain(0);
+    expect(await request('page', { key })).toMatchObject({
+      jobs: starts.map((startedMs) => ({ startedMs })),
+      totals: [0, 0, 0, 1, 1, 1],
+    });
+    expect(await show('get', { id: 'a3', showsCancelled: false })).toEqual([]);
+    expect(await show('list', { state: 'completed' })).toMatchObject([{ value: 'a1' }]);
+    expect(await show('get', { addId: 'add-a2' })).toMatchObject([{ value: 'a2', state: 'failed' }]);
+    expect(await show('get', { id: 'a1', addId: 'add-a2' })).toEqual([]);
+    expect(await add(...jobs.map((job) => ({ ...job, replace: true })))).toEqual([false, false, false]);
+    expect(await add(...keyed('a1 a2 a3'))).toEqual([false, false, true]);
+    await disrupt(world);
+    expect(await runAll()).toBe('a3');
+    expect(await add(...keyed('a1 a2', { replace: true }))).toEqual([true, true]);
+  });
+
+  it('the job of a transaction supersedes a failure from before its commit', async () => {
+    await using world = await createWorld(1);
+    const { add, fetchOne, acknowledge, request, runAll } = stepsOf(world);
+    const producer = { producerId: 7, producerEpoch: 0 };
+    await world.clock.until(
+      world.add([{ value: 'new', id: 'a', delayMs: day }], { ...producer, baseSequence: 0, isTransactional: true }),
+    );
+    await add({ value: 'old', id: 'a' });
+    await acknowledge(await fetchOne(), reject);
+    world.partition.endTransaction({ ...producer, coordinatorEpoch: 0, committed: true });
+    await world.clock.advance(100);
+    await disrupt(world);
+    await request('promote', { id: 'a' });
+    expect(await runAll()).toBe('new');
+    expect(await request('retry', { state: 'failed' })).toMatchObject({ changed: 0, skipped: 1 });
+  });
+});
+
+describe('an abort', () => {
+  it.each([accept, release, reject, 'expiry'] as const)(
+    'outlasts a failover, and takes the place of the outcome %s',
+    async (type) => {
+      await using world = await createWorld(1);
+      const { add, fetchOne, acknowledge, request, get, runAll } = stepsOf(world);
+      await add(...keyed('a1 a2', { keepMs: day }));
+      const job = await fetchOne();
+      await acknowledge(job, renew, { output: Buffer.from('50') });
+      const cancelled = {
+        state: 'cancelled',
+        output: '50',
+        error: 'the job was cancelled',
+        timeMs: world.clock.wallTimeMs(),
+      };
+      expect(await request('abort', { id: 'a1' })).toMatchObject({ changed: 1 });
+      world.failOver();
+      expect(await get('a1')).toMatchObject(cancelled);
+      expect(await request('abort', { id: 'a1' })).toMatchObject({ changed: 0, skipped: 1 });
+      expect(await request('watch')).toEqual({ aborted: [job.offset] });
+      expect(await request('list', { state: 'active' })).toMatchObject({ jobs: [] });
+      expect(await runAll()).toBe('');
+      const { deliveries } = await world.share();
+      if (type !== 'expiry')
+        deliveries.acknowledge(
+          'worker',
+          [{ firstOffset: job.offset, lastOffset: job.offset, acknowledgeTypes: [type] }],
+          world.clock.monotonicMs(),
+        );
+      await world.clock.advance(type === 'expiry' ? lockMs + 100 : 100);
+      expect(await runAll()).toBe('a2');
+      expect(await get('a1')).toMatchObject(cancelled);
+    },
+  );
+
+  it('takes a running job and its replacement, which the id then names', async () => {
+    await using world = await createWorld(1);
+    const { add, fetchOne, request, get } = stepsOf(world);
+    await add({ value: 'old', id: 'a' });
+    await fetchOne();
+    await add({ value: 'new', id: 'a', replace: true, keepMs: day });
+    expect(await request('abort', { id: 'a' })).toMatchObject({ changed: 2 });
+    expect(await get('a')).toMatchObject({ value: 'new', state: 'cancelled' });
+  });
+
+  it('wakes a watch, and frees the id for a job that starts after the lease', async () => {
+    await using world = await createWorld(1);
+    const { add, fetchOne, acknowledge, request, runAll } = stepsOf(world);
+    await add({ value: 'old', id: 'a' });
+    const job = await fetchOne();
+    const watching = world.request('watch');
+    await world.clock.advance(1000);
+    await request('abort', { id: 'a' });
+    expect(await watching).toEqual({ aborted: [job.offset] });
+    expect(await add({ value: 'new', id: 'a' })).toEqual([true]);
+    expect(await runAll()).toBe('');
+    await acknowledge(job, release);
+    expect(await runAll()).toBe('new');
+  });
+
+  it.each([
+    [accept, 'completed', 0],
+    [release, 'cancelled', 1],
+  ])('waits for the outcome %i that is being written', async (type, state, changed) => {
+    await using world = await createWorld(1);
+    const { add, fetchOne, request, get } = stepsOf(world);
+    await add({ value: 'a', id: 'a', keepMs: day });
+    const acknowledging = (await fetchOne()).acknowledge(type);
+    expect(await request('abort', { id: 'a' })).toMatchObject({ changed });
+    await acknowledging;
+    expect(await get('a')).toMatchObject({ state });
+  });
+});
+
+it('a watch holds up neither a shutdown nor a change of the leader', async () => {
+  await using world = await createWorld(1);
+  await stepsOf(world).request('describe');
+  expect(await world.request('watch', { hurried: Promise.resolve() })).toEqual({ aborted: [] });
+  const watching = world.request('watch');
+  await world.clock.advance(100);
+  world.failOver();
+  await expect(watching).rejects.toThrow('NOT_LEADER_OR_FOLLOWER');
+});
+
+it.each(['active', 'failed'])(
+  'a repeated pair of replacements ends with the later one, although that is %s',
+  async (state) => {
+    await using world = await createWorld(1);
+    const { add, fetchOne, acknowledge, get } = stepsOf(world);
+    const pair = ['first', 'second'].map((value) => ({ value, addId: value, id: 'a', replace: true }));
+    await add(...pair);
+    const job = await fetchOne();
+    if (state === 'failed') await acknowledge(job, reject);
+    await add(...pair);
+    expect(await get('a')).toMatchObject({ value: 'second', state: 'waiting' });
+  },
+);
+
+it('jobs that keep their id fill the queue instead of being evicted, until they expire', async () => {
+  await using world = await createWorld(1, {
+    'streambus.queue.completed.max.jobs': '0',
+    'streambus.queue.max.jobs': '2',
+  });
+  const { add, runAll } = stepsOf(world);
+  await add(...keyed('a1 a2', { keepMs: 5000, keepId: true }));
+  await runAll();
+  await world.clock.advance(2000);
+  expect(await add(...keyed('a1'))).toEqual([false]);
+  await expect(add(...keyed('a3'))).rejects.toThrow(/is full.*2 completed jobs with keepId/);
+  await world.clock.advance(4100);
+  expect(await add(...keyed('a1 a3'))).toEqual([true, true]);
+  await expect(add(...keyed('a4', { keepId: true }))).rejects.toThrow('needs the headers');
+});
+
+it('promises nothing that an earlier broker would break', async () => {
+  await using world = await createWorld(1, {}, { level: jobControlFromLevel - 1 });
+  const { add, request } = stepsOf(world);
+  await expect(add(...keyed('a1', { keepMs: day, keepId: true }))).rejects.toThrow('level 19');
+  expect((await request('abort', { id: 'a1' })).errorMessage).toContain('level 19');
+  expect(await add({ value: 'a', addId: 'a' }, { value: 'a', addId: 'a' })).toEqual([true, true]);
+});
+
+it('pages, cancels and deletes by key, state and age', async () => {
+  await using world = await createWorld(1);
+  const { add, request, runAll } = stepsOf(world);
+  await add(...keyed('a1 b1', { keepMs: day }));
+  await runAll();
+  await world.clock.advance(10);
+  const endedBeforeMs = world.clock.wallTimeMs();
+  await add(...keyed('a2', { keepMs: day }));
+  await runAll();
+  await add(...keyed('a3 b2'), ...keyed('a4', { delayMs: day }), { value: 'none' });
+  const { nextOffset: fromOffset = -1 } = await request('page', { key, limit: 3 });
+  expect([await page(world, { key, fromOffset }), await page(world, { key, skip: 1 })]).toEqual(['a1', 'a3 a2 a1']);
+  expect(await page(world, { states: maskOf('waiting') })).toBe('none b2 a3');
+  expect((await request('cancel', { endedBeforeMs })).errorMessage).toContain('does not support endedBeforeMs');
+  await request('cancel', { key, states: maskOf('waiting', 'delayed') });
+  await request('delete', { key, state: 'completed', endedBeforeMs });
+  await request('delete', { id: 'b1', states: maskOf('failed') });
+  expect(await page(world)).toBe('none b2 a2 b1');
+  await request('delete', { id: 'b1', states: maskOf('completed') });
+  expect(await request('count')).toEqual({ totals: [2, 0, 0, 0, 1, 0] });
+  expect(await request('count', { key })).toEqual({ totals: [0, 0, 0, 0, 1, 0] });
+});
+
+it('a fetch has jobs of one priority', async () => {
+  await using world = await createWorld(1);
+  const { add, startAll } = stepsOf(world);
+  await add(...keyed('a b', { priority: 'low' }), ...keyed('c d', { priority: 'high' }));
+  expect([await startAll(), await startAll()]).toEqual(['c d', 'a b']);
+});
+
+it('the runs of a serial schedule do not overlap, and other jobs of their key pass them', async () => {
+  await using world = await createWorld(1);
+  const { add, fetchOne, runAll } = stepsOf(world);
+  const headers = { [jobHeaders.serial]: 'true', [jobHeaders.schedule]: 'nightly' };
+  await add(...keyed('a1 a2 a3', { keyConcurrency: 5, headers }), ...keyed('a4', { keyConcurrency: 5 }));
+  await fetchOne('first');
+  world.failOver();
+  expect(await runAll()).toBe('a4');
+  await world.clock.until(world.lose('first', 'left'));
+  expect(await runAll()).toBe('a1 a2 a3');
+});
