@@ -202,7 +202,7 @@ it.each(Object.entries(formats))('rolls a program back with its generated schema
     await run('register-dir', save(create(topic, change)));
     const { stdout } = await run('types', `${topic}-value`, '--with-schema');
     const { schema } = await import(pathToFileURL(join(save({ 'order.mts': stdout }), 'order.mts')).href);
-    return fromSubject({ registry: test.broker.registryUrl, schema });
+    return fromSubject({ registry: `http://${test.broker.bootstrap}`, schema });
   };
   const [old, next] = [await release('none'), await release('compatible')];
   const [plain, withUnit] = [{ cents: 5 }, { cents: 5, unit: 'EUR' }].map((price) => ({ line: { price } }));

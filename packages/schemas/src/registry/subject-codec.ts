@@ -361,6 +361,8 @@ function explainMissingSubject(failure: Failure): never {
 async function checkMembership(ask: Ask, subject: string, target: string, id: number): Promise<boolean> {
   const owners = await listSubjects(ask, target, id);
   if (owners.includes(target)) return true;
+  // Records from before an alias into another context have the ids of their own context.
+  if (contextPrefixOf(target) !== contextPrefixOf(subject)) return false;
   if (owners.length > 0 && !owners.includes(subject))
     warnOnce(
       `fromSubject reads a record of ${subject} whose schema id ${id} belongs to ${owners[0]}; if it was copied from a cluster with other ids, its value is wrong`,

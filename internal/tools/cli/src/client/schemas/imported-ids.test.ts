@@ -6,7 +6,7 @@ const proto = (fields: string) => ({ schemaType: 'PROTOBUF', schema: `syntax = "
 const responses = new Map<string, unknown>([
   ['/subjects/grown-value/versions/latest', {}],
   ['/subjects/grown-value/versions', [2]],
-  ['/subjects/grown-value/versions/2', proto('int32 a = 1; int32 b = 2;')],
+  ['/subjects/grown-value/versions/2', proto('int32 a = 1; enum E { NONE = 0; ONE = 1; } E b = 2;')],
   ['/schemas/ids/5', proto('int32 a = 1;')],
   ['/schemas/ids/5/subjects', ['grown-value']],
   ['/subjects/pay-value/versions/latest', {}],

@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isDate, isObject, isUint8Array } from '@streambus/runtime';
-import { openFrame, readFrame, type Schema, SchemaError, type SchemaFrame } from '@streambus/schemas';
+import { openFrame, ProtobufSchema, readFrame, type Schema, SchemaError, type SchemaFrame } from '@streambus/schemas';
 import { readRegistered } from '@streambus/schemas/registry';
 import type { RecordContent } from '../../records/record.ts';
 import { schemaHeaderOf } from '../../records/schema-header.ts';
@@ -143,7 +142,7 @@ export class IdChecker {
     const versions = this.#versions.get(subject) ?? (await readVersions(registry, subject));
     this.#versions.set(subject, versions);
     for (const [version, other] of versions) {
-      if (!isPartOf(tryDecode(other, frame)?.value, own.value))
+      if (readsOtherFields(tryDecode(other, frame), own))
         return {
           kind: 'ambiguous',
           text: `may mean another version than in the source: version ${version} of ${subject} reads other fields from the record`,
@@ -190,21 +189,28 @@ async function readVersions(registry: Registry, subject: string): Promise<Readon
   return schemas;
 }
 
-/** Whether `whole` has all the content of `part`. Empty values do not count, because Protobuf fills absent fields with them. */
-function isPartOf(part: unknown, whole: unknown): boolean {
-  if (!part || (isUint8Array(part) && part.length === 0)) return true;
-  if (!isObject(part) || isDate(part) || isUint8Array(part)) return isDeepStrictEqual(part, whole);
-  return Object.entries(part).every(([key, value]) =>
-    isPartOf(value, isObject(whole) ? Reflect.get(whole, key) : undefined),
-  );
+interface Decoded {
+  readonly type: string;
+  readonly value: unknown;
+  /** Protobuf: the size of the fields that the schema knows. */
+  readonly knownBytes: number | undefined;
+}
+
+function readsOtherFields(other: Decoded | undefined, own: Decoded): boolean {
+  if (other === undefined) return false;
+  if (other.knownBytes === undefined || own.knownBytes === undefined) return !isDeepStrictEqual(other.value, own.value);
+  // Protobuf is read by field number, so other names and defaults change nothing.
+  return other.knownBytes > own.knownBytes;
 }
 
 /** @returns undefined if the record does not match the schema */
-function tryDecode(schema: Schema, frame: SchemaFrame): { readonly type: string; readonly value: unknown } | undefined {
+function tryDecode(schema: Schema, frame: SchemaFrame): Decoded | undefined {
   try {
     const record = openFrame(schema, frame);
     record.validate();
-    return { type: record.typeName, value: record.decode() };
+    const [type, value] = [record.typeName, record.decode()];
+    const knownBytes = schema instanceof ProtobufSchema ? schema.encode(value, { message: type }).length : undefined;
+    return { type, value, knownBytes };
   } catch (thrown) {
     if (thrown instanceof SchemaError) return undefined;
     throw thrown;
