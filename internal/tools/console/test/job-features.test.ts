@@ -120,3 +120,36 @@ it('finds failed jobs by their cause, and retries the matches that are not super
   const left = await callApi(test.broker, queues.jobs, { names, query: { state: 'failed', order: 'log' } });
   expect(left.jobs.map(({ isSuperseded }) => isSuperseded)).toEqual([true, false]);
 });
+
+it('pages, counts and removes the jobs of one key, and refuses a filter that it cannot apply', async () => {
+  const { names, mails } = openQueue();
+  for (const id of ['a1', 'b1', 'a2']) await mails.add('', { id, key: id.slice(0, 1) });
+  const list = (more: object) =>
+    callApi(test.broker, queues.jobs, { names, query: { state: 'all', key: 'a', limit: 1, ...more } });
+  const clear = (filter: object) =>
+    callApi(test.broker, queues.clear, { names, query: { state: 'waiting', ...filter } });
+  const first = await list({});
+  expect(first).toMatchObject({ jobs: [{ id: 'a2' }], total: 2 });
+  expect(await list({ after: first.next })).toMatchObject({ jobs: [{ id: 'a1' }], next: null });
+  for (const more of [{ search: 'a' }, { order: 'log' }, { after: 'x' }])
+    await expect(list(more)).rejects.toMatchObject({ status: 400 });
+  for (const filter of [{ key: '' }, { beforeMs: '' }, { beforeMs: 1 }])
+    await expect(clear(filter)).rejects.toMatchObject({ status: 400 });
+  expect(await callApi(test.broker, queues.counts, { names, query: { key: 'a' } })).toMatchObject({ waiting: 2 });
+  expect(await clear({ key: 'a' })).toEqual({ jobs: 2 });
+  expect(await callApi(test.broker, queues.counts, { names })).toMatchObject({ waiting: 1 });
+});
+
+it('keeps an aborted job, and deletes it by its age', async () => {
+  const { names, job, mails } = openQueue();
+  await mails.add('', { id: 'a', keepMs: hourMs, attempts: 4 });
+  await callApi(test.broker, queues.abort, { names: { ...names, id: 'a' } });
+  const { cancelledMs, maxAttempts } = await job('a');
+  expect([cancelledMs, maxAttempts]).toEqual([expect.any(Number), 4]);
+  const clear = (laterMs: number) =>
+    callApi(test.broker, queues.clear, {
+      names,
+      query: { state: 'cancelled', beforeMs: Number(cancelledMs) + laterMs },
+    });
+  expect([await clear(0), await clear(1)]).toEqual([{ jobs: 0 }, { jobs: 1 }]);
+});

@@ -182,6 +182,12 @@ it('lets a user with Describe count jobs, and nothing more', async () => {
   await expect(callApi(broker, queues.job, call)).rejects.toThrow(denied('Read'));
   for (const route of [queues.keys, queues.holds])
     await expect(callApi(broker, route, call)).rejects.toThrow(denied('Read'));
+  expect(await callApi(broker, queues.counts, call)).toMatchObject({ waiting: 1 });
+  await expect(callApi(broker, queues.counts, { ...call, query: { key: 'a' } })).rejects.toThrow(denied('Read'));
+  await expect(callApi(broker, queues.abort, call)).rejects.toThrow(denied('Write'));
+  const ofKey = { ...call, query: { state: 'waiting', key: 'a' } } as const;
+  await expect(callApi(broker, queues.jobs, ofKey)).rejects.toThrow(denied('Read'));
+  await expect(callApi(broker, queues.clear, ofKey)).rejects.toThrow(denied('Delete'));
   const completed = { ...call, query: { state: 'completed' } } as const;
   await expect(callApi(broker, queues.jobs, completed)).rejects.toThrow(denied('Read'));
   await expect(callApi(broker, queues.clear, completed)).rejects.toThrow(denied('Delete'));

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { connect, RetryAfter } from '@streambus/client';
 import { expect } from 'vitest';
 import { testInBrowser } from '../src/browser-test.ts';
@@ -85,4 +86,39 @@ testInBrowser('failures are filtered by their cause, and the matches retried', d
 
   await page.getByRole('link', { name: 'Delayed 2' }).click();
   await expect.poll(ids('Delayed jobs')).toEqual(['in-1', 'in-2']);
+});
+
+testInBrowser("a key's backlog is cancelled, and its running job aborted", phone, async ({ page, open, bootstrap }) => {
+  await using cluster = connect(bootstrap);
+  const imports = cluster.queue('imports', { keepMs: hourMs });
+  const key = `${markup} a/b?c&d+100%`;
+  for (const id of ['running', 'next']) await imports.add({}, { id, key });
+  await imports.add({}, { id: 'later', key, delayMs: hourMs });
+  await imports.add({}, { id: 'other', key: 'other', delayMs: hourMs });
+  const { promise: aborted, resolve } = Promise.withResolvers<unknown>();
+  imports.work((_job, { signal }) => once(signal, 'abort').then(resolve));
+  await expect.poll(() => imports.counts()).toMatchObject({ active: 1 });
+  const ids = () => page.getByRole('table', { name: 'All jobs' }).getByRole('link').allTextContents();
+  const click = (name: string) => page.getByRole('button', { name }).click();
+
+  await open('queues/imports');
+  await page.getByRole('table', { name: 'Keys with a backlog' }).getByRole('link', { name: key }).click();
+  await expect.poll(ids).toEqual(['later', 'next', 'running']);
+  expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(phone.width);
+  await click("Cancel this key's waiting and delayed jobs");
+  await click('Remove the waiting and delayed jobs');
+  await page.getByText('Removed 2 jobs.').waitFor();
+  expect(await imports.counts()).toMatchObject({ waiting: 0, active: 1, delayed: 1 });
+
+  await click('Abort running');
+  await click('Abort job');
+  await aborted;
+  await page.getByRole('link', { name: 'Cancelled 1' }).click();
+  await click('Delete older');
+  await page.getByLabel('Ended before').fill('2020-01-01T00:00');
+  await click('Delete jobs');
+  await page.getByText('Removed 0 jobs.').waitFor();
+  await page.getByRole('link', { name: 'running' }).click();
+  await page.getByRole('heading', { name: 'running cancelled' }).waitFor();
+  await page.locator('dt:text-is("Duration")').waitFor();
 });

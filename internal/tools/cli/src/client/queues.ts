@@ -63,6 +63,12 @@ export function requireJobFeatures(what: string, { keptJobs }: QueueDescription)
     throw new CliError('CLI_FAILED', `${what}: these job options need metadata level 16, so upgrade all brokers`);
 }
 
+/** An older broker would run a job that these options promise to drop. @throws CliError */
+export function requireKeptIds(what: string, { canSelectJobs }: QueueDescription): void {
+  if (canSelectJobs !== true)
+    throw new CliError('CLI_FAILED', `${what}: --keep-id and --add-id need metadata level 19, so upgrade all brokers`);
+}
+
 async function lacksDescribe(transport: AdminTransport, queue: string): Promise<boolean> {
   const metadata = await readMetadata(transport, [queue]).catch(fallbackTo(undefined));
   return kafkaErrorOf(metadata?.errors.get(queue)) === 'TOPIC_AUTHORIZATION_FAILED';

@@ -1,10 +1,12 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { defineAdd } from './queues/add.ts';
-import { defineChange, defineEmpty } from './queues/change-jobs.ts';
+import { defineChange } from './queues/change-jobs.ts';
 import { definePause, defineRateLimit } from './queues/control.ts';
+import { defineCount } from './queues/count.ts';
 import { defineCreate } from './queues/create.ts';
 import { defineDescribe, defineList, defineSchedules } from './queues/describe.ts';
+import { defineEmpty } from './queues/empty.ts';
 import { defineJobs } from './queues/jobs.ts';
 import { defineHolds, defineKeys } from './queues/keys.ts';
 import { defineSchedule } from './queues/schedule.ts';
@@ -31,6 +33,7 @@ export function define(command: Command, context: CliContext): void {
   defineList(command.command('list'), context);
   defineDescribe(command.command('describe'), context);
   defineJobs(command.command('jobs'), context);
+  defineCount(command.command('count'), context);
   defineShow(command.command('show'), context);
   defineKeys(command.command('keys'), context);
   defineHolds(command.command('holds'), context);

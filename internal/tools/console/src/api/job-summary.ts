@@ -1,4 +1,5 @@
 import { causeOf, jobOptionsIn, type StoredJob } from '@streambus/client/admin';
+import { jobHeaders } from '@streambus/kafka';
 import { contentOf } from '../records/content.ts';
 import type { JobSummary } from '../schemas/queues.ts';
 
@@ -13,6 +14,8 @@ export function toJobSummary(job: StoredJob, maxBytes: number): JobSummary {
     state: job.state,
     data: contentOf(job.value, maxBytes),
     ...jobOptionsIn(job.headers),
+    keepId: job.headers.some(({ key }) => key === jobHeaders.keepId),
+    maxAttempts: job.maxAttempts ?? null,
     attempts: job.attempts,
     crashes: job.crashes ?? null,
     addedMs: job.addedMs,
@@ -20,6 +23,7 @@ export function toJobSummary(job: StoredJob, maxBytes: number): JobSummary {
     failedMs: job.failedMs ?? null,
     startedMs: job.startedMs ?? null,
     completedMs: job.completedMs ?? null,
+    cancelledMs: job.cancelledMs ?? null,
     worker: job.worker ?? null,
     workerProcess: job.workerProcess ?? null,
     error: error === undefined ? null : { name: error.name, message: error.message, cause: causeOf(error) },

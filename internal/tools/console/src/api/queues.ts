@@ -4,18 +4,21 @@ import {
   ClientError,
   cancelJob,
   cancelJobs,
+  countJobs,
   deleteCompletedJobs,
-  deleteFailedJob,
   deleteFailedJobs,
   describeGroups,
   describeQueue,
+  discardJob,
   getJob,
   kafkaErrorOf,
   listJobs,
   listQueues,
+  pageJobs,
   promoteDelayedJobs,
   promoteJob,
   readMetadata,
+  removeJobs,
   retryFailedJobs,
   retryJob,
   searchFailedJobs,
@@ -31,12 +34,17 @@ import { maxRetriedMatches, retryMatching } from '../operations/retry-matching.t
 import { sortedPage } from '../operations/sorted-page.ts';
 import { contentOf } from '../records/content.ts';
 import {
+  type ClearQuery,
   changedJobs,
   clearQuery,
-  type JobState,
+  countQuery,
+  type JobPage,
+  type JobQuery,
+  jobCounts,
   jobDescription,
   jobPage,
   jobQuery,
+  type ListedState,
   matchingJobs,
   type QueueStatus,
   type QueueSummary,
@@ -70,14 +78,21 @@ export const queueRoutes = {
     query: jobQuery,
     result: jobPage,
     summary:
-      'Lists the jobs in one state, with the first 1,000 bytes of their data, progress and result. Failed and completed jobs are listed newest first, unless `order` is `log`.',
+      'Lists the jobs in one state or in all, with the first 1,000 bytes of their data, progress and result. Failed and completed jobs are listed newest first, unless `order` is `log`.',
+  }),
+  counts: defineRoute({
+    method: 'GET',
+    path: '/queues/:queue/counts',
+    query: countQuery,
+    result: jobCounts,
+    summary: 'Counts the stored jobs of a queue or a key in each state. It needs metadata level 19.',
   }),
   clear: defineRoute({
     method: 'DELETE',
     path: '/queues/:queue/jobs',
     query: clearQuery,
     result: changedJobs,
-    summary: 'Removes all jobs in one state.',
+    summary: 'Removes the jobs in one state: all, or those of a key or an age.',
   }),
   retryAll: defineRoute({
     method: 'POST',
@@ -109,6 +124,12 @@ export const queueRoutes = {
     path: '/queues/:queue/jobs/:id',
     summary: 'Cancels a waiting or delayed job. The status is 409 if a worker has it.',
   }),
+  abort: defineRoute({
+    method: 'POST',
+    path: '/queues/:queue/jobs/:id/abort',
+    summary:
+      "Cancels an unfinished job, and aborts its handler's signal if it runs. The job stays listed for its `keepMs`. It needs metadata level 19.",
+  }),
   retry: defineRoute({
     method: 'POST',
     path: '/queues/:queue/jobs/:id/retry',
@@ -122,7 +143,7 @@ export const queueRoutes = {
   deleteFailed: defineRoute({
     method: 'DELETE',
     path: '/queues/:queue/failed-jobs/:id',
-    summary: 'Deletes a failed or completed job.',
+    summary: 'Deletes a failed, completed or cancelled job. The status is 409 if a worker still has it.',
   }),
   ...keyRoutes,
 } as const;
@@ -159,10 +180,15 @@ export function addQueueRoutes(app: ConsoleApp, logger: Logger, clock: Clock): v
     if (rateLimit !== undefined) await setQueueRateLimit(cluster, queue, rateLimit ?? undefined).catch(fail);
     if (isPaused !== undefined) await setQueuePaused(cluster, queue, isPaused).catch(fail);
   });
-  serve(app, queueRoutes.clear, async ({ context, name, query: { state } }) => {
+  serve(app, queueRoutes.counts, ({ context, name, query }) =>
+    countJobs(context.var.cluster, name('queue'), query).catch(
+      failFor(name('queue'), query.key === undefined ? 'Describe' : 'Read'),
+    ),
+  );
+  serve(app, queueRoutes.clear, async ({ context, name, query }) => {
     const { cluster } = context.var;
     const queue = name('queue');
-    return { jobs: await clear(cluster, queue, state).catch(failFor(queue, 'Delete')) };
+    return { jobs: await clear(cluster, queue, query).catch(failFor(queue, 'Delete')) };
   });
   serve(app, queueRoutes.retryAll, async ({ context, name }) => ({
     jobs: await retryFailedJobs(context.var.cluster, name('queue')).catch(failFor(name('queue'), 'Write and Read')),
@@ -178,14 +204,15 @@ export function addQueueRoutes(app: ConsoleApp, logger: Logger, clock: Clock): v
   addKeyRoutes(app);
 }
 
-function clear(cluster: AdminTransport, queue: string, state: Exclude<JobState, 'active'>): Promise<number> {
+function clear(cluster: AdminTransport, queue: string, query: ClearQuery): Promise<number> {
+  const { state, key, beforeMs } = query;
+  if (state === 'cancelled' || key !== undefined || beforeMs !== undefined) return removeJobs(cluster, queue, query);
   if (state === 'completed') return deleteCompletedJobs(cluster, queue);
   return state === 'failed' ? deleteFailedJobs(cluster, queue) : cancelJobs(cluster, queue, state);
 }
 
 /** @returns the state, if its jobs are to be listed by time @throws ConsoleError for a combination that has no order */
-function sortedState(state: JobState, order: string | undefined, search: string) {
-  const refuse = (message: string): ConsoleError => new ConsoleError(400, 'INVALID_REQUEST', message);
+function sortedState(state: ListedState, order: string | undefined, search: string) {
   const hasEnded = state === 'failed' || state === 'completed';
   if (!hasEnded && (search !== '' || order === 'newest'))
     throw refuse(`${search === '' ? 'the order newest' : 'search'} needs the state failed or completed, not ${state}`);
@@ -195,11 +222,31 @@ function sortedState(state: JobState, order: string | undefined, search: string)
   return hasEnded && order !== 'log' ? state : undefined;
 }
 
+function refuse(message: string): ConsoleError {
+  return new ConsoleError(400, 'INVALID_REQUEST', message);
+}
+
+async function listLastAdded(cluster: AdminTransport, queue: string, query: JobQuery): Promise<JobPage> {
+  const { state, search, order = 'added', after, ...selection } = query;
+  const subject = 'a key and the states cancelled and all';
+  if (order !== 'added') throw refuse(`${subject} need the order added, not ${order}`);
+  if (search !== '') throw refuse(`search does not work in the order added, which ${subject} have`);
+  const page = await pageJobs(cluster, queue, { ...selection, ...(state !== 'all' && { state }), cursor: after });
+  return {
+    jobs: page.jobs.map((job) => toJobSummary(job, previewBytes)),
+    total: page.total,
+    next: page.cursor ?? null,
+  };
+}
+
 function addJobList(app: ConsoleApp, logger: Logger): void {
   let hasWarned = false;
-  serve(app, queueRoutes.jobs, async ({ context, name, query: { state, search, order, limit, after } }) => {
+  serve(app, queueRoutes.jobs, async ({ context, name, query }) => {
+    const { state, key, search, order, limit, after } = query;
     const queue = name('queue');
     const { cluster } = context.var;
+    if (state === 'all' || state === 'cancelled' || key !== undefined || order === 'added')
+      return await listLastAdded(cluster, queue, query).catch(failFor(queue, 'Read'));
     const sorted = sortedState(state, order, search);
     const listing = sorted
       ? searchFailedJobs(cluster, queue, { state: sorted, text: search, limit, cursor: after })
@@ -225,7 +272,7 @@ function addJobList(app: ConsoleApp, logger: Logger): void {
 }
 
 interface JobChange {
-  readonly route: (typeof queueRoutes)['cancel' | 'retry' | 'promote' | 'deleteFailed'];
+  readonly route: (typeof queueRoutes)['cancel' | 'abort' | 'retry' | 'promote' | 'deleteFailed'];
   change(...call: Parameters<typeof retryJob>): Promise<string>;
   readonly permission: string;
   readonly states: string;
@@ -240,10 +287,21 @@ function addJobRoutes(app: ConsoleApp, logger: Logger): void {
     return { ...toJobSummary(job, Number.POSITIVE_INFINITY), stack: job.error?.stack ?? '', headers };
   });
   const changes: readonly JobChange[] = [
-    { route: queueRoutes.cancel, change: cancelJob, permission: 'Write', states: 'waiting or delayed' },
+    {
+      route: queueRoutes.cancel,
+      change: (cluster, queue, id) => cancelJob(cluster, queue, id),
+      permission: 'Write',
+      states: 'waiting or delayed',
+    },
+    {
+      route: queueRoutes.abort,
+      change: (cluster, queue, id) => cancelJob(cluster, queue, id, { abort: true }),
+      permission: 'Write',
+      states: 'unfinished',
+    },
     { route: queueRoutes.retry, change: retryJob, permission: 'Write', states: 'failed' },
     { route: queueRoutes.promote, change: promoteJob, permission: 'Write', states: 'delayed' },
-    { route: queueRoutes.deleteFailed, change: deleteFailedJob, permission: 'Delete', states: 'failed' },
+    { route: queueRoutes.deleteFailed, change: discardJob, permission: 'Delete', states: 'failed' },
   ];
   for (const { route, change, permission, states } of changes) {
     serve(app, route, async ({ context, name }) => {
@@ -254,7 +312,11 @@ function addJobRoutes(app: ConsoleApp, logger: Logger): void {
       const result = await change(context.var.cluster, queue, id, { onProblem }).catch(failFor(queue, needed));
       if (result === 'not-found') throw noJob(queue, states, id);
       if (result === 'active')
-        throw new ConsoleError(409, 'JOB_ACTIVE', `cannot cancel the job ${id}: a worker has it`);
+        throw new ConsoleError(
+          409,
+          'JOB_ACTIVE',
+          `cannot ${route === queueRoutes.cancel ? 'cancel' : 'delete'} the job ${id}: a worker has it`,
+        );
       if (result === 'id-taken')
         throw new ConsoleError(409, 'JOB_ID_TAKEN', `cannot retry the job ${id}: an unfinished job has its id`);
     });
@@ -283,9 +345,9 @@ async function readStatus(cluster: AdminTransport, name: string): Promise<QueueS
     describeQueue(cluster, name),
     readWorkers(withTimeout(cluster, listTimeoutMs), name).catch(fallbackTo(null)),
   ]);
-  const { rateLimit = null, completed = null } = queue;
+  const { rateLimit = null, completed = null, canSelectJobs = false } = queue;
   const { keptJobs = null, heldJobs = null, waitingKeys = null, heldUntilMs = null } = queue;
-  return { ...queue, rateLimit, completed, keptJobs, heldJobs, waitingKeys, heldUntilMs, workers };
+  return { ...queue, rateLimit, completed, keptJobs, heldJobs, waitingKeys, heldUntilMs, canSelectJobs, workers };
 }
 
 /** The workers of a queue are the members of the share group with its name. */

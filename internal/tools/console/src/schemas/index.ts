@@ -32,16 +32,16 @@ export type { BrokerHealth, History, HistoryChart, Overview, Problem } from './o
 export type {
   ChangedJobs,
   HoldList,
+  JobCounts,
   JobDescription,
   JobPage,
   JobSummary,
   KeyList,
+  ListedState,
   QueuePage,
   QueueStatus,
   QueueSummary,
   RetriedMatches,
-  JobCounts,
-  ListedState,
 } from './queues.ts';
 export type {
   ContentSchema,

@@ -2,7 +2,10 @@ import { z } from 'zod';
 import { plainBytes } from './records.ts';
 
 const jobState = z.enum(['waiting', 'active', 'delayed', 'failed', 'completed']);
-export type JobState = z.infer<typeof jobState>;
+const listedState = z.enum([...jobState.options, 'cancelled', 'all']);
+export type ListedState = z.infer<typeof listedState>;
+
+const keyFilter = z.string().min(1).optional().describe('only the jobs with this key; needs metadata level 19');
 
 const positive = z.number().int().min(1).max(2_147_483_647);
 const rateLimit = z
@@ -32,6 +35,7 @@ export const queueStatus = z.object({
   heldJobs: z.number().nullable().describe('waiting jobs behind a hold'),
   waitingKeys: z.number().nullable().describe('keys that have waiting jobs'),
   heldUntilMs: z.number().nullable().describe('when the last hold of a whole partition ends; 0 without one'),
+  canSelectJobs: z.boolean().describe('jobs can be selected by key and age, and aborted: from metadata level 19 on'),
   workers: z
     .array(z.object({ clientId: z.string(), host: z.string() }))
     .nullable()
@@ -55,23 +59,45 @@ export type QueuePage = z.infer<typeof queuePage>;
 export const queueChanges = z.strictObject({ isPaused: z.boolean().optional(), rateLimit: rateLimit.optional() });
 
 export const jobQuery = z.strictObject({
-  state: jobState,
+  state: listedState,
+  key: keyFilter,
   search: z
     .string()
     .max(1000)
     .default('')
     .describe('for failed and completed jobs: text in the id, key, data, result, error or its causes, in any case'),
   order: z
-    .enum(['newest', 'log', 'due'])
+    .enum(['newest', 'log', 'due', 'added'])
     .optional()
     .describe(
-      '`log`: by partition and offset. `newest`: only for failed and completed jobs, and their default. `due`: soonest first, only for delayed jobs; as `log` below metadata level 16',
+      '`log`: by partition and offset. `newest`: only for failed and completed jobs, and their default. `due`: soonest first, only for delayed jobs; as `log` below metadata level 16. `added`: last added first, from level 19 on; the only order for `key`, `cancelled` and `all`',
     ),
   after: z.string().optional().describe('`next` of the previous page'),
   limit: z.coerce.number().int().min(1).max(1000).default(100).describe('page size; a page of large jobs has fewer'),
 });
+export type JobQuery = z.infer<typeof jobQuery>;
 
-export const clearQuery = z.strictObject({ state: jobState.exclude(['active']) });
+export const clearQuery = z.strictObject({
+  state: listedState.exclude(['active', 'all']),
+  key: keyFilter,
+  beforeMs: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .optional()
+    .describe(
+      'only failed, completed or cancelled jobs that ended before this Unix time in milliseconds; needs metadata level 19',
+    ),
+});
+export type ClearQuery = z.infer<typeof clearQuery>;
+
+export const countQuery = z.strictObject({ key: keyFilter });
+
+export const jobCounts = queueStatus.shape.counts.extend({
+  completed: z.number().describe('only jobs that are kept, as for `cancelled`'),
+  cancelled: z.number(),
+});
+export type JobCounts = z.infer<typeof jobCounts>;
 
 export const jobOptions = z.object({
   key: z.string().nullable(),
@@ -86,13 +112,19 @@ const job = z.object({
   state: jobState,
   data: plainBytes,
   ...jobOptions.shape,
+  keepId: z.boolean().describe('the id stays taken while the job is stored as completed or failed'),
+  maxAttempts: z.number().nullable().describe('null if the worker decides'),
   attempts: z.number().describe('failed attempts'),
   crashes: z.number().nullable().describe('workers that crashed while they had the job; null below metadata level 16'),
   addedMs: z.number().describe('Unix time in milliseconds'),
   dueMs: z.number().nullable().describe('null for a failed or completed job'),
   failedMs: z.number().nullable(),
-  startedMs: z.number().nullable().describe('when a worker got an active job; null if unknown'),
+  startedMs: z
+    .number()
+    .nullable()
+    .describe('when a worker got the job for its current or final attempt; null if unknown'),
   completedMs: z.number().nullable(),
+  cancelledMs: z.number().nullable().describe('when the job was aborted; its `state` is then `failed`'),
   worker: z
     .string()
     .nullable()
@@ -113,6 +145,7 @@ export type JobSummary = z.infer<typeof job>;
 
 export const jobPage = z.object({
   jobs: z.array(job),
+  total: z.number().optional().describe('in the order `added`: the jobs on all pages'),
   next: z
     .string()
     .nullable()

@@ -1,25 +1,19 @@
 import {
   type AdminTransport,
   cancelJob,
-  cancelJobs,
-  deleteCompletedJobs,
-  deleteFailedJob,
-  deleteFailedJobs,
-  describeQueue,
+  discardJob,
   promoteDelayedJobs,
   promoteJob,
   retryAndCountSkipped,
   retryJob,
 } from '@streambus/client/admin';
 import type { Operation } from '@streambus/security';
-import { type Command, Option } from 'commander';
+import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
 import { withQueue } from '../../client/queues.ts';
-import { onlyOneChoice } from '../../options/options.ts';
 import { type StrictOption, warnOrRefuse } from '../../options/strict.ts';
-import { type ConfirmOption, confirm } from '../../output/confirm.ts';
 import { printResult } from '../../output/result.ts';
 import { toCell } from '../../output/table.ts';
 import { warn } from '../../output/warning.ts';
@@ -60,19 +54,24 @@ const changes: Readonly<Record<'retry' | 'promote' | 'cancel' | 'discard', JobCh
     all: async (transport, queue) => ({ jobs: await promoteDelayedJobs(transport, queue) }),
   },
   cancel: {
-    description: 'remove waiting or delayed jobs',
+    description: 'remove waiting or delayed jobs; "empty --key" removes those of a key',
     states: 'waiting or delayed',
     operation: 'write',
     done: 'cancelled',
-    one: cancelJob,
+    one: (transport, queue, id) => cancelJob(transport, queue, id),
   },
   discard: {
-    description: 'delete failed or completed jobs',
+    description: 'delete failed, completed or cancelled jobs',
     states: 'failed or completed',
     operation: 'delete',
     done: 'deleted',
-    one: deleteFailedJob,
+    one: discardJob,
   },
+};
+
+const aborting: Pick<JobChange, 'states' | 'one'> = {
+  states: 'unfinished',
+  one: (transport, queue, id) => cancelJob(transport, queue, id, { abort: true }),
 };
 
 const reasons: Readonly<Record<string, string>> = {
@@ -82,18 +81,24 @@ const reasons: Readonly<Record<string, string>> = {
 
 interface ChangeOptions extends CommonOptions, StrictOption {
   readonly all?: true;
+  readonly abort?: true;
   readonly includeSuperseded?: true;
 }
 
 export function defineChange(command: Command, context: CliContext, verb: keyof typeof changes): void {
-  const { description, states, operation, done, one, all } = changes[verb];
+  const { description, operation, done, all } = changes[verb];
   command
     .description(description)
     .argument('<QUEUE>', 'name of the queue')
     .argument(all === undefined ? '<ID...>' : '[ID...]', 'ids of the jobs');
-  if (all !== undefined) command.option('--all', `${verb} all ${states} jobs`);
+  if (all !== undefined) command.option('--all', `${verb} all ${changes[verb].states} jobs`);
   if (verb === 'retry')
     command.option('--include-superseded', 'with --all: also retry a job whose id a later job has used');
+  if (verb === 'cancel')
+    command.option(
+      '--abort',
+      "also cancel an active job, and abort its handler's signal; a job stays listed for its --keep",
+    );
   addCommonOptions(command);
   command.action(async (queue: string, ids: readonly string[], options: ChangeOptions) => {
     if ((options.all === true) === ids.length > 0)
@@ -105,6 +110,7 @@ export function defineChange(command: Command, context: CliContext, verb: keyof 
       if (result.skipped) warn(context, describeSkipped(result.skipped, options), 'SB_JOBS_SKIPPED');
       return printResult(context, options, result, `${done} ${countJobs(result.jobs)}\n`);
     }
+    const { states, one } = options.abort ? aborting : changes[verb];
     const results: { readonly id: string; readonly result: string }[] = [];
     const onProblem = ({ message }: Error): void => warnOrRefuse(context, options, message, 'SB_SUPERSEDED_JOB');
     try {
@@ -131,48 +137,6 @@ function describeSkipped(skipped: number, { includeSuperseded }: ChangeOptions):
     ? 'an id has one unfinished job at a time, so repeat the command when that job has ended'
     : 'retry or discard such a job by its ref, which "queues jobs --state failed" shows, or add --include-superseded';
   return `skipped ${countJobs(skipped)} whose id a later job has used; ${advice}`;
-}
-
-/** Delayed jobs come first, because they become waiting ones. */
-const removable = ['delayed', 'waiting', 'failed'] as const;
-type RemovedState = (typeof removable)[number] | 'completed';
-
-interface EmptyOptions extends CommonOptions, ConfirmOption {
-  readonly state?: RemovedState;
-}
-
-export function defineEmpty(command: Command, context: CliContext): void {
-  command
-    .description('remove all waiting, delayed and failed jobs; active and completed jobs and schedules stay')
-    .argument('<QUEUE>', 'name of the queue')
-    .addOption(
-      onlyOneChoice(
-        new Option('--state <STATE>', 'remove only the jobs in this state').choices([...removable, 'completed']),
-      ),
-    )
-    .option('--yes', 'do not ask for confirmation');
-  addCommonOptions(command);
-  command.action(async (queue: string, options: EmptyOptions) => {
-    const states: readonly RemovedState[] = options.state === undefined ? removable : [options.state];
-    const list = (counts: Readonly<Record<string, number | undefined>>): string =>
-      `${new Intl.ListFormat('en').format(states.map((state) => `${counts[state]} ${state}`))} jobs`;
-    const removed: Record<string, number> = {};
-    const call = { queue, what: `cannot empty the queue ${queue}`, operation: 'delete' } as const;
-    await withQueue(options, context, call, async (transport) => {
-      if (options.yes !== true) {
-        const { counts, keptJobs = 0 } = await describeQueue(transport, queue);
-        const jobs = `${list({ ...counts, completed: keptJobs })} of ${queue}`;
-        await confirm(context, `Remove ${jobs}?`, `this removes ${jobs}`);
-      }
-      for (const state of states) removed[state] = await removeAll(transport, queue, state);
-    });
-    printResult(context, options, removed, `removed ${list(removed)}\n`);
-  });
-}
-
-function removeAll(transport: AdminTransport, queue: string, state: RemovedState): Promise<number> {
-  if (state === 'completed') return deleteCompletedJobs(transport, queue);
-  return state === 'failed' ? deleteFailedJobs(transport, queue) : cancelJobs(transport, queue, state);
 }
 
 function countJobs(jobs: number): string {

@@ -3,7 +3,8 @@ import { type JobPriority, jobLimits, jobPriorities } from '@streambus/kafka';
 import { toError } from '@streambus/runtime';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { CliError } from '../../base/errors.ts';
-import { countOption, onlyOneChoice } from '../../options/options.ts';
+import { countOption, onlyOnce, onlyOneChoice } from '../../options/options.ts';
+import { toCell } from '../../output/table.ts';
 import { durationOption } from './control.ts';
 
 /** The flags that `queues add` and `queues schedule` share. */
@@ -46,6 +47,21 @@ export async function headersOfJob(
     throw new CliError('CLI_USAGE', toError(cause).message, { cause });
   }
   return jobHeadersOf(options);
+}
+
+/** The `--key` that selects jobs. An unset shell variable must not select those of all keys. */
+export function keyFilter(): Option {
+  return new Option('--key <KEY>', 'only the jobs with this key').argParser(
+    onlyOnce((key) => {
+      if (key === '') throw new InvalidArgumentError('It must not be empty.');
+      return key;
+    }),
+  );
+}
+
+/** Follows "jobs" in a message about those that {@link keyFilter} has selected. */
+export function withKey(key: string | undefined): string {
+  return key === undefined ? '' : ` with the key ${toCell(key)}`;
 }
 
 export function jsonArgument(text: string): string {

@@ -7,16 +7,23 @@ import {
   type ShownJobOptions,
   type StoredJob,
 } from '@streambus/client/admin';
+import { type allJobStates, jobHeaders } from '@streambus/kafka';
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
 import { withQueue } from '../../client/queues.ts';
+import { formatDuration } from '../../output/duration.ts';
 import { printResult } from '../../output/result.ts';
 import { toCell } from '../../output/table.ts';
 
+export type ShownState = (typeof allJobStates)[number];
+
 /** A job in the output of `--json`. Times are in ISO 8601. */
 export interface ShownJob extends ShownJobOptions, Pick<StoredJob, 'id' | 'ref' | 'state' | 'attempts'> {
+  /** Null if the worker decides. */
+  readonly maxAttempts: number | null;
+  readonly keepId: boolean;
   readonly crashes: number | null;
   readonly worker: string | null;
   readonly workerProcess: string | null;
@@ -25,6 +32,8 @@ export interface ShownJob extends ShownJobOptions, Pick<StoredJob, 'id' | 'ref' 
   readonly started: string | null;
   readonly failed: string | null;
   readonly completed: string | null;
+  /** The `state` of a cancelled job is `failed`, as in the client. */
+  readonly cancelled: string | null;
   readonly data: string | null;
   readonly dataEncoding: 'utf8' | 'base64';
   readonly headers: readonly { readonly key: string; readonly value: string | null }[];
@@ -63,20 +72,22 @@ function fieldsOf(job: ShownJob): readonly (readonly [name: string, value: strin
   return [
     ['id', job.id],
     ['ref', job.ref],
-    ['state', job.state],
+    ['state', stateOf(job)],
     ['held', job.isHeld ? 'waits behind a hold; see "streambus queues holds"' : null],
     ['holds', job.hold && `its ${job.hold}, until it is due`],
     ['superseded', job.isSuperseded ? 'a later job with its id has completed or failed' : null],
     ['key', job.key === null ? null : `${job.key} (${job.keyConcurrency} at a time)`],
     ['priority', job.priority === 'normal' ? null : job.priority],
     ['failed attempts', String(job.attempts)],
+    ['max attempts', job.maxAttempts === null ? null : String(job.maxAttempts)],
     ['crashes', job.crashes ? String(job.crashes) : null],
     ['worker', workerOf(job)],
     ['added', job.added],
     ['due', job.due],
     ['started', job.started],
-    ['failed', job.failed],
+    [job.cancelled === null ? 'failed' : 'cancelled', job.cancelled ?? job.failed],
     ['completed', job.completed],
+    ['duration', durationOf(job)],
     ...job.headers.map(({ key, value }) => ['header', `${key}=${value ?? ''}`] as const),
     [job.dataEncoding === 'utf8' ? 'data' : 'data (base64)', job.data],
     ['progress', job.progress],
@@ -84,6 +95,27 @@ function fieldsOf(job: ShownJob): readonly (readonly [name: string, value: strin
     ['result not kept', job.resultError],
     ['last error', job.error && `${job.error.name}: ${job.error.message}`],
   ];
+}
+
+export function stateOf({ state, cancelled }: ShownJob): ShownState {
+  return cancelled === null ? state : 'cancelled';
+}
+
+export function hasEnded(state: string | undefined): state is 'failed' | 'completed' | 'cancelled' {
+  return state === 'failed' || state === 'completed' || state === 'cancelled';
+}
+
+export function endOf({ cancelled, completed, failed }: ShownJob): string | null {
+  return cancelled ?? completed ?? failed;
+}
+
+/** The duration of the last attempt of a job that has ended. */
+export function durationOf(job: ShownJob): string | null {
+  const end = endOf(job);
+  if (end === null || job.started === null) return null;
+  // The two times can come from the clocks of different leaders.
+  const ms = Math.max(0, Date.parse(end) - Date.parse(job.started));
+  return ms < 1000 ? `${ms}ms` : formatDuration(ms);
 }
 
 export function workerOf({ worker, workerProcess }: ShownJob): string | null {
@@ -102,6 +134,8 @@ export function jobToJson(job: StoredJob): ShownJob {
     state: job.state,
     ...jobOptionsIn(job.headers),
     attempts: job.attempts,
+    maxAttempts: job.maxAttempts ?? null,
+    keepId: job.headers.some(({ key }) => key === jobHeaders.keepId),
     crashes: job.crashes ?? null,
     worker: job.worker ?? null,
     workerProcess: job.workerProcess ?? null,
@@ -110,6 +144,7 @@ export function jobToJson(job: StoredJob): ShownJob {
     started: time(job.startedMs),
     failed: time(job.failedMs),
     completed: time(job.completedMs),
+    cancelled: time(job.cancelledMs),
     data: job.value && Buffer.from(job.value).toString(dataEncoding),
     dataEncoding,
     headers: job.headers.map(({ key, value }) => ({ key, value: value && Buffer.from(value).toString() })),

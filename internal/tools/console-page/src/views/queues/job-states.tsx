@@ -1,28 +1,57 @@
-import type { JobState, QueueStatus } from '@streambus/console/schemas';
+import type { JobCounts, JobSummary, ListedState, QueueStatus } from '@streambus/console/schemas';
+import { formatDuration } from '../../parts/format.ts';
 import { linkTo } from '../../shell/router.ts';
 
 /** The states of jobs that have not completed. */
 export const jobStates = ['waiting', 'active', 'delayed', 'failed'] as const;
 
-/** A cluster below metadata level 16 keeps no completed jobs. */
-export function statesOf({ keptJobs }: QueueStatus): readonly JobState[] {
+/** The jobs that a queue's page lists. */
+export interface Selection {
+  readonly queue: string;
+  readonly state: ListedState;
+  readonly key: string | undefined;
+}
+
+/** The states that the cluster's metadata level can list. */
+export function statesOf({ keptJobs, canSelectJobs }: QueueStatus): readonly ListedState[] {
+  if (canSelectJobs) return [...jobStates, 'completed', 'cancelled', 'all'];
   return keptJobs === null ? jobStates : [...jobStates, 'completed'];
 }
 
-export function countIn({ counts, keptJobs }: QueueStatus, state: JobState): number {
-  return state === 'completed' ? (keptJobs ?? 0) : counts[state];
+export function countIn(counts: JobCounts, state: ListedState): number {
+  return state === 'all' ? Object.values(counts).reduce((sum, count) => sum + count) : counts[state];
 }
 
-export const stateTitles: Readonly<Record<JobState, string>> = {
+export function stateOf({ state, cancelledMs }: JobSummary): keyof JobCounts {
+  return cancelledMs === null ? state : 'cancelled';
+}
+
+export function hasEnded(state: ListedState): boolean {
+  return state === 'failed' || state === 'completed' || state === 'cancelled';
+}
+
+export function endOf({ cancelledMs, completedMs, failedMs }: JobSummary): number | null {
+  return cancelledMs ?? completedMs ?? failedMs;
+}
+
+/** The duration of the last attempt of a job that has ended. Its two times can come from different leaders' clocks. */
+export function durationOf(job: JobSummary): string | null {
+  const endMs = endOf(job);
+  return endMs === null || job.startedMs === null ? null : formatDuration(Math.max(0, endMs - job.startedMs));
+}
+
+export const stateTitles: Readonly<Record<ListedState, string>> = {
   waiting: 'Waiting',
   active: 'Active',
   delayed: 'Delayed',
   failed: 'Failed',
   completed: 'Completed',
+  cancelled: 'Cancelled',
+  all: 'All',
 };
 
-export function linkToJobs(queue: string, state: JobState): string {
-  return linkTo(['queues', queue], { state });
+export function linkToJobs(queue: string, state: ListedState, key?: string): string {
+  return linkTo(['queues', queue], { state, ...(key !== undefined && { key }) });
 }
 
 /** The share of each state in a queue's jobs. */
@@ -40,6 +69,6 @@ export function StateBar({ counts }: Pick<QueueStatus, 'counts'>) {
 }
 
 /** The colour of a state in a {@link StateBar}. */
-export function StateDot({ state }: { readonly state: JobState }) {
+export function StateDot({ state }: { readonly state: keyof JobCounts }) {
   return <span class={`state-dot job-state ${state}`} />;
 }

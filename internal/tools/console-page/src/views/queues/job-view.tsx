@@ -1,7 +1,6 @@
-import type { JobDescription, RecordBytes } from '@streambus/console/schemas';
+import type { JobDescription, QueueStatus, RecordBytes } from '@streambus/console/schemas';
 import { ApiError } from '../../api/request.ts';
 import { useResource } from '../../api/resource.ts';
-import { Badge } from '../../parts/badge.tsx';
 import { EmptyState } from '../../parts/empty-state.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
 import { PageHead } from '../../parts/page-head.tsx';
@@ -13,37 +12,36 @@ import { linkTo, type ViewProperties } from '../../shell/router.ts';
 import { bestFormat, show } from '../records/content.ts';
 import { Preview } from '../records/preview.tsx';
 import { actionsOfJob, pathOfQueue } from './job-actions.ts';
-import { JobBadges, Worker } from './job-parts.tsx';
-import { linkToJobs } from './job-states.tsx';
+import { JobBadges, KeyLink, StateBadge, Worker } from './job-parts.tsx';
+import { durationOf, linkToJobs, stateOf } from './job-states.tsx';
 
 const refreshMs = 2000;
 /** Browsers are slow to lay out a megabyte of text. The copy button copies all of it. */
 const shownCharacters = 20_000;
-const tones = { waiting: '', active: 'good', delayed: 'warn', failed: 'bad', completed: 'good' } as const;
 
 /** One job with its data, progress, result and error. */
 export function JobView({ names: { queue = '', id = '' } }: ViewProperties) {
   const path = `${pathOfQueue(queue)}/jobs/${encodeURIComponent(id)}`;
   const { value, error, refresh } = useResource<JobDescription>(path, {}, refreshMs);
+  const canSelectJobs = useResource<QueueStatus>(pathOfQueue(queue)).value.value?.canSelectJobs === true;
   const actions = useRowActions(refresh);
   const isGone = error.value instanceof ApiError && error.value.code === 'JOB_NOT_FOUND';
   const job = isGone ? undefined : value.value;
   return (
     <>
       <div class="topic-head">
-        <a href={job === undefined ? linkTo(['queues', queue]) : linkToJobs(queue, job.state)}>
+        <a href={job === undefined ? linkTo(['queues', queue]) : linkToJobs(queue, stateOf(job))}>
           ← Queue <Text value={queue} />
         </a>
         <PageHead
           title={
             <>
-              <Text value={value.value?.id ?? id} />{' '}
-              {job !== undefined && <Badge tone={tones[job.state]}>{job.state}</Badge>}{' '}
+              <Text value={value.value?.id ?? id} /> {job !== undefined && <StateBadge job={job} />}{' '}
               {job !== undefined && <JobBadges job={job} />}
             </>
           }
         >
-          {job !== undefined && actions.buttons(actionsOfJob(queue, job))}
+          {job !== undefined && actions.buttons(actionsOfJob(queue, job, canSelectJobs))}
         </PageHead>
       </div>
       <ErrorText error={isGone ? undefined : error.value} />
@@ -51,23 +49,37 @@ export function JobView({ names: { queue = '', id = '' } }: ViewProperties) {
       {isGone && (
         <EmptyState title="No such job">
           <p>
-            A job is removed once it is cancelled or deleted. A completed one stays only for its <code>keepMs</code>.
+            A job is removed once it is cancelled or deleted. A completed or aborted one stays only for its{' '}
+            <code>keepMs</code>.
           </p>
         </EmptyState>
       )}
-      {job !== undefined && <Details job={job} />}
+      {job !== undefined && <Details queue={queue} job={job} canSelectJobs={canSelectJobs} />}
     </>
   );
 }
 
-function Details({ job }: { readonly job: JobDescription }) {
+function Details({
+  queue,
+  job,
+  canSelectJobs,
+}: {
+  readonly queue: string;
+  readonly job: JobDescription;
+  readonly canSelectJobs: boolean;
+}) {
+  const keptFromMs = job.keepMs === 0 ? null : (job.completedMs ?? job.cancelledMs);
+  const duration = durationOf(job);
   const times = [
     ['Added', job.addedMs],
     ['Due', job.dueMs],
     ['Started', job.startedMs],
-    ['Failed', job.failedMs],
+    job.cancelledMs === null ? (['Failed', job.failedMs] as const) : (['Cancelled', job.cancelledMs] as const),
     ['Completed', job.completedMs],
-    ['Kept until', job.completedMs === null ? null : job.completedMs + job.keepMs],
+    [
+      job.keepId && job.state === 'completed' ? 'Kept with its id until' : 'Kept until',
+      keptFromMs === null ? null : keptFromMs + job.keepMs,
+    ],
   ] as const;
   return (
     <>
@@ -76,6 +88,18 @@ function Details({ job }: { readonly job: JobDescription }) {
           <dt>Failed attempts</dt>
           <dd>{job.attempts}</dd>
         </div>
+        {job.maxAttempts !== null && (
+          <div>
+            <dt>Maximum attempts</dt>
+            <dd>{job.maxAttempts}</dd>
+          </div>
+        )}
+        {duration !== null && (
+          <div>
+            <dt>Duration</dt>
+            <dd>{duration}</dd>
+          </div>
+        )}
         {job.crashes !== null && (
           <div>
             <dt>Crashes</dt>
@@ -86,7 +110,8 @@ function Details({ job }: { readonly job: JobDescription }) {
           <div>
             <dt>Key</dt>
             <dd>
-              <Text value={job.key} /> <span class="faint">({job.keyConcurrency} at a time)</span>
+              <KeyLink queue={queue} value={job.key} canSelectJobs={canSelectJobs} />{' '}
+              <span class="faint">({job.keyConcurrency} at a time)</span>
             </dd>
           </div>
         )}
@@ -114,7 +139,9 @@ function Details({ job }: { readonly job: JobDescription }) {
           <dd>{timeZone}</dd>
         </div>
       </dl>
-      {job.error !== null && <Block title="Last error" text={errorText(job.error, job.stack)} />}
+      {job.error !== null && job.cancelledMs === null && (
+        <Block title="Last error" text={errorText(job.error, job.stack)} />
+      )}
       {job.resultError !== null && <Block title="Why the result was not kept" text={job.resultError} />}
       {job.result !== null && <Block title="Result" text={textOf(job.result)} />}
       {job.progress !== null && <Block title="Progress" text={textOf(job.progress)} />}

@@ -10,13 +10,22 @@ import { Text } from '../../parts/text.tsx';
 import { Time, timeZone } from '../../parts/time.tsx';
 import { linkTo } from '../../shell/router.ts';
 import { pathOfQueue } from './job-actions.ts';
+import { KeyLink } from './job-parts.tsx';
 
 /** The broker visits every key for these lists. */
 const refreshMs = 5000;
 const limit = 10;
 
 /** The keys of a queue with the most waiting jobs. @param total - the number of keys with waiting jobs */
-export function Keys({ queue, total }: { readonly queue: string; readonly total: number }) {
+export function Keys({
+  queue,
+  total,
+  canSelectJobs,
+}: {
+  readonly queue: string;
+  readonly canSelectJobs: boolean;
+  readonly total: number;
+}) {
   const { value, error } = useResource<KeyList>(`${pathOfQueue(queue)}/keys`, { limit }, refreshMs);
   const keys = value.value?.keys ?? [];
   return (
@@ -33,7 +42,8 @@ export function Keys({ queue, total }: { readonly queue: string; readonly total:
               title: 'Key',
               cell: ({ key, isHeld }) => (
                 <>
-                  <Text value={key} /> {isHeld && <Badge tone="warn">held</Badge>}
+                  <KeyLink queue={queue} value={key} canSelectJobs={canSelectJobs} />{' '}
+                  {isHeld && <Badge tone="warn">held</Badge>}
                 </>
               ),
             },
@@ -53,7 +63,15 @@ export function Keys({ queue, total }: { readonly queue: string; readonly total:
 }
 
 /** The delayed jobs behind which a key or the whole queue waits. */
-export function Holds({ queue, onChange }: { readonly queue: string; readonly onChange: () => void }) {
+export function Holds({
+  queue,
+  canSelectJobs,
+  onChange,
+}: {
+  readonly queue: string;
+  readonly canSelectJobs: boolean;
+  readonly onChange: () => void;
+}) {
   const { value, error, refresh } = useResource<HoldList>(`${pathOfQueue(queue)}/holds`, { limit }, refreshMs);
   const actions = useRowActions(() => {
     refresh();
@@ -91,7 +109,7 @@ export function Holds({ queue, onChange }: { readonly queue: string; readonly on
                   `all of partition ${partition}`
                 ) : (
                   <>
-                    key <Text value={key} />
+                    key <KeyLink queue={queue} value={key} canSelectJobs={canSelectJobs} />
                   </>
                 ),
             },

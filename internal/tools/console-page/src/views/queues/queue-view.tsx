@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import type { JobState, QueueStatus } from '@streambus/console/schemas';
+import type { ListedState, QueueStatus } from '@streambus/console/schemas';
 import { useMemo, useRef } from 'preact/hooks';
 import { useAction } from '../../api/action.ts';
 import { send } from '../../api/request.ts';
@@ -8,7 +8,7 @@ import { Badge } from '../../parts/badge.tsx';
 import { FormDialog } from '../../parts/dialog.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
 import { Field } from '../../parts/field.tsx';
-import { countOf, formatBytes, formatCount, formatDuration } from '../../parts/format.ts';
+import { countOf, formatBytes, formatDuration } from '../../parts/format.ts';
 import { LineChart } from '../../parts/line-chart.tsx';
 import { notify } from '../../parts/notices.tsx';
 import { PageHead } from '../../parts/page-head.tsx';
@@ -17,10 +17,10 @@ import { linkTo, type ViewProperties } from '../../shell/router.ts';
 import { formatRate } from '../lists/figures.tsx';
 import { completionRate, type QueueSample } from './completion-rate.ts';
 import { pathOfQueue } from './job-actions.ts';
-import { JobList } from './job-list.tsx';
-import { countIn, jobStates, linkToJobs, StateBar, StateDot, statesOf, stateTitles } from './job-states.tsx';
+import { jobStates, statesOf } from './job-states.tsx';
 import { Holds, Keys } from './keys.tsx';
 import { Schedules } from './schedules.tsx';
+import { SelectedJobs } from './selected-jobs.tsx';
 import { WorkerCount, Workers } from './workers.tsx';
 
 const refreshMs = 2000;
@@ -31,14 +31,24 @@ const rateSamples = 30;
 
 /** One queue: its counts, the jobs in one state, and its schedules. */
 export function QueueView({ names: { queue = '' }, parameters }: ViewProperties) {
-  return <Queue key={queue} queue={queue} chosen={parameters.get('state')} />;
+  return (
+    <Queue key={queue} queue={queue} chosen={parameters.get('state')} jobKey={parameters.get('key') ?? undefined} />
+  );
 }
 
-function Queue({ queue, chosen }: { readonly queue: string; readonly chosen: string | null }) {
+function Queue({
+  queue,
+  chosen,
+  jobKey,
+}: {
+  readonly queue: string;
+  readonly chosen: string | null;
+  readonly jobKey: string | undefined;
+}) {
   const { value, error, refresh } = useResource<QueueStatus>(pathOfQueue(queue), {}, refreshMs);
   const status = value.value;
   // The first counts choose the state, which then stays while they change.
-  const initial = useRef<JobState | undefined>(undefined);
+  const initial = useRef<ListedState | undefined>(undefined);
   if (status !== undefined) initial.current ??= initialState(status);
   const state = status && (statesOf(status).find((each) => each === chosen) ?? initial.current);
   const samples = useSamples(status);
@@ -83,10 +93,15 @@ function Queue({ queue, chosen }: { readonly queue: string; readonly chosen: str
       <ErrorText error={error.value ?? setPaused.error.value} />
       {status !== undefined && state !== undefined && (
         <>
-          <Overview queue={queue} status={status} rate={completionRate(samples.slice(-rateSamples))} current={state} />
-          <JobList key={state} queue={queue} state={state} total={countIn(status, state)} onChange={refresh} />
-          {Boolean(status.heldJobs || status.heldUntilMs) && <Holds queue={queue} onChange={refresh} />}
-          {Boolean(status.waitingKeys) && <Keys queue={queue} total={status.waitingKeys ?? 0} />}
+          <SelectedJobs selection={{ queue, state, key: jobKey }} status={status} onChange={refresh}>
+            {jobKey === undefined && <Overview status={status} rate={completionRate(samples.slice(-rateSamples))} />}
+          </SelectedJobs>
+          {Boolean(status.heldJobs || status.heldUntilMs) && (
+            <Holds queue={queue} canSelectJobs={status.canSelectJobs} onChange={refresh} />
+          )}
+          {Boolean(status.waitingKeys) && (
+            <Keys queue={queue} canSelectJobs={status.canSelectJobs} total={status.waitingKeys ?? 0} />
+          )}
           <Workers workers={status.workers} />
           <Schedules topic={queue} onChange={refresh} />
           <Charts samples={samples} />
@@ -106,72 +121,52 @@ function Queue({ queue, chosen }: { readonly queue: string; readonly chosen: str
   );
 }
 
-function initialState({ counts, keptJobs }: QueueStatus): JobState {
+function initialState({ counts, keptJobs }: QueueStatus): ListedState {
   return jobStates.findLast((each) => counts[each] > 0) ?? (keptJobs ? 'completed' : 'waiting');
 }
 
 function Overview({
-  queue,
   status,
   rate,
-  current,
 }: {
-  readonly queue: string;
   readonly status: QueueStatus;
   /** Completed jobs per second. */
   readonly rate: number | null;
-  readonly current: JobState;
 }) {
   const { counts, rateLimit } = status;
   return (
-    <>
-      <nav class="job-counts" aria-label="Jobs by state">
-        {statesOf(status).map((state) => (
-          <a key={state} href={linkToJobs(queue, state)} aria-current={state === current ? 'page' : undefined}>
-            <span>
-              <StateDot state={state} />
-              {stateTitles[state]}
-            </span>{' '}
-            <strong class={state === 'failed' && counts.failed > 0 ? 'error' : undefined}>
-              {formatCount(countIn(status, state))}
-            </strong>
-          </a>
-        ))}
-      </nav>
-      <StateBar counts={counts} />
-      <dl class="facts">
+    <dl class="facts">
+      <div>
+        <dt>Workers</dt>
+        <dd>
+          <WorkerCount status={status} />
+        </dd>
+      </div>
+      <div>
+        <dt>Completed</dt>
+        <dd>{rate !== null ? formatRate(rate) : status.completed === null ? 'unknown' : 'measuring…'}</dd>
+      </div>
+      <div>
+        <dt>Longest wait</dt>
+        <dd>{counts.waiting > 0 ? formatDuration(status.oldestWaitingMs) : '–'}</dd>
+      </div>
+      {Boolean(status.heldJobs) && (
         <div>
-          <dt>Workers</dt>
-          <dd>
-            <WorkerCount status={status} />
-          </dd>
+          <dt>Behind a hold</dt>
+          <dd>{countOf(status.heldJobs ?? 0, 'job')}</dd>
         </div>
-        <div>
-          <dt>Completed</dt>
-          <dd>{rate !== null ? formatRate(rate) : status.completed === null ? 'unknown' : 'measuring…'}</dd>
-        </div>
-        <div>
-          <dt>Longest wait</dt>
-          <dd>{counts.waiting > 0 ? formatDuration(status.oldestWaitingMs) : '–'}</dd>
-        </div>
-        {Boolean(status.heldJobs) && (
-          <div>
-            <dt>Behind a hold</dt>
-            <dd>{countOf(status.heldJobs ?? 0, 'job')}</dd>
-          </div>
-        )}
-        <div>
-          <dt>Rate limit</dt>
-          <dd>
-            {rateLimit === null ? 'none' : `${countOf(rateLimit.max, 'job')} per ${formatDuration(rateLimit.perMs)}`}
-          </dd>
-        </div>
-        <div>
-          <dt>Size</dt>
-          <dd>{formatBytes(status.bytes)}</dd>
-        </div>
-      </dl>
-    </>
+      )}
+      <div>
+        <dt>Rate limit</dt>
+        <dd>
+          {rateLimit === null ? 'none' : `${countOf(rateLimit.max, 'job')} per ${formatDuration(rateLimit.perMs)}`}
+        </dd>
+      </div>
+      <div>
+        <dt>Size</dt>
+        <dd>{formatBytes(status.bytes)}</dd>
+      </div>
+    </dl>
   );
 }
 

@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import type { JobState, QueuePage, QueueSummary } from '@streambus/console/schemas';
+import type { ListedState, QueuePage, QueueSummary } from '@streambus/console/schemas';
 import { useResource } from '../../api/resource.ts';
 import { Badge } from '../../parts/badge.tsx';
 import { EmptyState } from '../../parts/empty-state.tsx';
@@ -11,7 +11,7 @@ import { Text } from '../../parts/text.tsx';
 import { linkTo } from '../../shell/router.ts';
 import { Unknown } from '../lists/figures.tsx';
 import { Pager, useLatest, usePages } from '../lists/pages.tsx';
-import { countIn, jobStates, linkToJobs, StateBar, StateDot, stateTitles } from './job-states.tsx';
+import { jobStates, linkToJobs, StateBar, StateDot, stateTitles } from './job-states.tsx';
 import { Schedules } from './schedules.tsx';
 import { WorkerCount } from './workers.tsx';
 
@@ -87,9 +87,15 @@ export function QueuesView() {
   );
 }
 
-function StateCount({ queue: { name, status }, state }: { readonly queue: QueueSummary; readonly state: JobState }) {
+function StateCount({
+  queue: { name, status },
+  state,
+}: {
+  readonly queue: QueueSummary;
+  readonly state: Exclude<ListedState, 'cancelled' | 'all'>;
+}) {
   if (status === null) return <Unknown reason="unknown: a leader does not respond" />;
-  const count = countIn(status, state);
+  const count = state === 'completed' ? (status.keptJobs ?? 0) : status.counts[state];
   if (count === 0) return <span class="faint">0</span>;
   return (
     <a
