@@ -98,6 +98,7 @@ export function createCluster(
   const readings = new Readings(link, transactions, (topic, record) => sender.send(topic, record));
   const queues = new Queues(link, readings, {
     send: (topic, record, options) => sender.send(topic, record, options),
+    sendInSequence: (topic, record, place) => sender.sendInSequence(topic, record, place),
     failIfMissing: (topic, error) => producer.failIfMissing(topic, error),
   });
   const finish = async (deadline: Deadline): Promise<readonly Partial<Abandoned>[]> => {

@@ -286,8 +286,8 @@ export class Producer {
     if (this.#idle.size > 0) this.#core.hurry();
     if (this.#viewVersion !== this.#link.view.version) this.#forgetDeletedTopics();
     const plan = this.#core.plan(clock.monotonicMs());
-    for (const request of plan.requests) void this.#produce(request);
     this.#results.add(plan.settled);
+    for (const request of plan.requests) void this.#produce(request);
     this.#results.deliverSome();
     if (!this.#results.isEmpty) this.#loop.schedule();
     if (plan.needsProducerId) void this.#identify();

@@ -1,5 +1,6 @@
 import type { SentRecord } from '../records/outgoing-record.ts';
 import type { ClientError } from '../support/errors/client-error.ts';
+import type { SequencePlace } from './sequence.ts';
 
 /** Receives the result of a record. The records of one `sendAll` share a receipt. */
 export interface Receipt {
@@ -7,6 +8,7 @@ export interface Receipt {
   timestamp: number;
   /** For a job, the producer sets it to the number of partitions among which the key has chosen. */
   partitionCount?: number | undefined;
+  readonly place?: SequencePlace;
   /** @param batch - the result of the record's batch; its timestamp is -1 unless the broker has set one */
   written(batch: SentRecord, offset: number): void;
   failed(error: ClientError): void;
@@ -32,5 +34,17 @@ export class PromiseReceipt implements Receipt {
     sent.offset = offset;
     if (batch.timestamp < 0) sent.timestamp = this.timestamp;
     this.#resolve(sent);
+  }
+}
+
+export class SequenceReceipt extends PromiseReceipt {
+  readonly place: SequencePlace;
+
+  constructor(place: SequencePlace, resolve: (record: SentRecord) => void, reject: (error: ClientError) => void) {
+    super(resolve, (error) => {
+      place.fail();
+      reject(error);
+    });
+    this.place = place;
   }
 }

@@ -17,7 +17,11 @@ export class Results {
   }
 
   add(settled: readonly Settlement<Receipt>[]): void {
-    for (const settlement of settled) this.#waiting.push(settlement);
+    for (const settlement of settled) {
+      // The next request must know of a failure, even if its delivery has to wait.
+      if (settlement.error !== undefined) for (const receipt of settlement.receipts) receipt?.place?.fail();
+      this.#waiting.push(settlement);
+    }
   }
 
   /** Delivers as many results as fit in one event-loop turn. */

@@ -7,6 +7,7 @@ import type { BatchResult, ProduceAction } from './core/producer-core.ts';
 import type { ResponseTime } from './core/request-slots.ts';
 import type { DelaySupport } from './delay-support.ts';
 import type { Receipt as RecordReceipt } from './receipt.ts';
+import { brokenSequence } from './sequence.ts';
 
 /** Later versions identify topics only by topic id. */
 const lastVersionWithNames = 12;
@@ -59,8 +60,8 @@ export async function sendProduce<Receipt extends RecordReceipt>(
       ({ topic, delayed }) => delayed !== undefined && delays.isRecreated(topic, ids.get(topic)),
     );
     if (outdated !== undefined) return await holdBack(batches, outdated.topic, delays.recheck(outdated.topic));
-    const misplaced = refuseMisplaced(link, batches);
-    if (misplaced !== undefined) return misplaced;
+    const refused = refuseMisplaced(link, batches) ?? refuseBrokenSequences(link, batches);
+    if (refused !== undefined) return refused;
     const hasIds = [...ids.values()].every((id) => id !== undefined);
     const topics = new Map([...ids].map(([name, topicId]) => [name, { name, topicId, partitionData: [] as Data[] }]));
     for (const batch of batches) {
@@ -133,9 +134,34 @@ function refuseMisplaced<Receipt extends RecordReceipt>(
   const message = 'the queue was created again with another number of partitions';
   const invalid = new ClientError('CLIENT_TOPIC_MISSING', message);
   const lost = new ClientError('CLIENT_TOPIC_MISSING', message, { retriable: true });
+  return refuseSome(batches, misplacedIn, invalid, lost);
+}
+
+/** @returns undefined unless a job follows a failed one of its sequence */
+function refuseBrokenSequences<Receipt extends RecordReceipt>(
+  { view }: ClusterLink,
+  batches: readonly Batch<Receipt>[],
+): BatchResults<Receipt> | undefined {
+  const followersIn = ({ topic, receipts, isMaybeWritten, isEncoded }: Batch<Receipt>): number[] => {
+    // A batch that is repeated unchanged contains the failed job too, or has a sequence number that depends on it.
+    if (!view.topic(topic)?.isQueue || (isMaybeWritten && isEncoded)) return [];
+    if (!receipts.some((receipt) => receipt?.place?.followsFailure())) return [];
+    return [...receipts.keys()].filter((index) => receipts[index]?.place?.followsFailure());
+  };
+  if (batches.every((batch) => followersIn(batch).length === 0)) return undefined;
+  return refuseSome(batches, followersIn, brokenSequence(false), brokenSequence(true));
+}
+
+/** @param lost - makes the producer send the other batches of the request again */
+function refuseSome<Receipt>(
+  batches: readonly Batch<Receipt>[],
+  indexesIn: (batch: Batch<Receipt>) => number[],
+  invalid: ClientError,
+  lost: ClientError,
+): BatchResults<Receipt> {
   return new Map(
     batches.map((batch): [Batch<Receipt>, BatchResult] => {
-      const indexes = new Set(misplacedIn(batch));
+      const indexes = new Set(indexesIn(batch));
       return [batch, indexes.size > 0 ? { invalid, indexes } : { lost }];
     }),
   );

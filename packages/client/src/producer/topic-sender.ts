@@ -22,9 +22,10 @@ import type { BatchCodec } from './compress.ts';
 import { recordOverheadBytes } from './core/batch.ts';
 import { bufferFull } from './core/producer-core.ts';
 import type { Producer } from './producer.ts';
-import { PromiseReceipt, type Receipt } from './receipt.ts';
+import { PromiseReceipt, type Receipt, SequenceReceipt } from './receipt.ts';
 import { sendAll } from './send-all.ts';
 import type { SendOptions } from './sending.ts';
+import type { SequencePlace } from './sequence.ts';
 import { WaitingRecords } from './waiting-records.ts';
 
 type AnyTopic = string | Topic<AnyCodec, AnyCodec>;
@@ -63,6 +64,13 @@ export class TopicSender {
   send(topic: AnyTopic, record: AnyRecord, options?: SendOptions): Promise<SentRecord> {
     if (!this.#link.telemetry.observesSends || !isObject(record)) return this.#send(topic, record, options);
     return this.#sendObserved(topic, record, options);
+  }
+
+  sendInSequence(topic: string, record: OutgoingRecord, place: SequencePlace): Promise<SentRecord> {
+    const send = (own: AnyRecord): Promise<SentRecord> =>
+      new Promise((resolve, reject) => this.#add(topic, own, new SequenceReceipt(place, resolve, reject)));
+    const { telemetry } = this.#link;
+    return telemetry.observesSends ? telemetry.send(topic, record, send) : send(record);
   }
 
   async sendAll(

@@ -1,5 +1,6 @@
 import { jobRef } from '@streambus/kafka';
 import { fallbackTo } from '@streambus/runtime';
+import type { SequencePlace } from '../producer/sequence.ts';
 import { abortedError } from '../producer/topic-sender.ts';
 import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
 import { ClientError, isTopicMissing } from '../support/errors/client-error.ts';
@@ -8,7 +9,7 @@ import type { AddedJob } from './queue.ts';
 
 export interface JobSenderDependencies {
   readonly name: string;
-  send(record: OutgoingRecord, signal: AbortSignal | undefined): Promise<SentRecord>;
+  send(record: OutgoingRecord, signal: AbortSignal | undefined, place?: SequencePlace): Promise<SentRecord>;
   /** Whether the queue was deleted, and an ordinary topic has its name. */
   isReplaced(): boolean;
   /** Creates the queue unless it exists. @returns undefined if it is known to exist */
@@ -44,16 +45,17 @@ export class JobSender {
     id: string | undefined,
     record: OutgoingRecord | Promise<OutgoingRecord>,
     signal?: AbortSignal,
+    place?: SequencePlace,
   ): Promise<AddedJob> {
     let sent: SentRecord;
     this.#unconfirmed++;
     try {
-      sent = await this.#send(record, signal);
+      sent = await this.#send(record, signal, place);
     } catch (thrown) {
       // Whatever an earlier attempt has written was deleted with the queue.
       if (!isTopicMissing(thrown)) throw thrown;
       this.#dependencies.forceLookup();
-      sent = await this.#send(record, signal);
+      sent = await this.#send(record, signal, place);
     } finally {
       this.#unconfirmed--;
     }
@@ -82,12 +84,16 @@ export class JobSender {
     ensure()?.catch(onFailure).catch(fallbackTo(undefined));
   }
 
-  #send(record: OutgoingRecord | Promise<OutgoingRecord>, signal: AbortSignal | undefined): Promise<SentRecord> {
+  #send(
+    record: OutgoingRecord | Promise<OutgoingRecord>,
+    signal: AbortSignal | undefined,
+    place?: SequencePlace,
+  ): Promise<SentRecord> {
     if (signal?.aborted) throw abortedError(signal, 'rejected');
     const { send, ensure } = this.#dependencies;
     const ensured = ensure();
     if (ensured === undefined && this.#preparing === undefined && !(record instanceof Promise))
-      return send(record, signal);
+      return send(record, signal, place);
     this.#waiting++;
     const { promise, resolve, reject } = Promise.withResolvers<SentRecord>();
     const stopListening =
@@ -102,9 +108,10 @@ export class JobSender {
       if (this.#preparing === preparing) this.#preparing = undefined;
       if (signal?.aborted) return;
       this.#waiting--;
+      if (encoded.status === 'rejected' || queue.status === 'rejected') place?.fail();
       if (encoded.status === 'rejected') reject(encoded.reason);
       else if (queue.status === 'rejected') reject(queue.reason);
-      else resolve(send(encoded.value, signal));
+      else resolve(send(encoded.value, signal, place));
     });
     this.#preparing = preparing;
     return promise;
