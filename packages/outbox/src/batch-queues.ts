@@ -1,6 +1,15 @@
 import type { AddOptions } from '@streambus/client';
 import type { CreationOptions } from './rows.ts';
 
+/** Adds a job unless an earlier one of the same function has failed, so that calls need not wait for each other. */
+export type AddInSequence = (data: unknown, options: AddOptions) => Promise<unknown>;
+
+/** @returns undefined for the queue of a client up to 0.3.0, and for a test double */
+export function openSequence(queue: RelayQueue & { openSequence?(): AddInSequence }): AddInSequence | undefined {
+  // An application that has replaced `add` of a queue expects to see every job.
+  return Object.hasOwn(queue, 'add') ? undefined : queue.openSequence?.();
+}
+
 export interface RelayQueue {
   add(data: unknown, options: AddOptions): Promise<unknown>;
   /** The options with which the client would create the queue, if it was given any. */

@@ -10,7 +10,7 @@ export interface Database {
 
 /** A `PoolClient` of `pg`. */
 export interface DatabaseConnection extends Database {
-  /** The process id that the server announced. A pooler announces one of its own. */
+  /** The process id that the server announced. Unless it is that of the session, the relay assumes a pooler. */
   readonly processID?: number | null | undefined;
   on(event: 'notification', listener: () => void): unknown;
   on(event: 'error', listener: (error: Error) => void): unknown;

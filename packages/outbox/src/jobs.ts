@@ -31,12 +31,19 @@ export interface QueueDefinition<Input> extends JobRetryOptions, JobOptions, Cre
 export function readQueue(queue: string | QueueDefinition<unknown>): QueueDefinition<unknown> {
   const given: QueueDefinition<unknown> & { readonly creationOptions?: CreationOptions } =
     typeof queue === 'object' && queue !== null ? queue : { name: queue };
-  const { name, schema, attempts, backoff, retryScope, keepMs, key, keyConcurrency, priority } = given;
+  const { name, schema, attempts, backoff, retryScope, keepMs, keepId, key, keyConcurrency, priority } = given;
   if (typeof name !== 'string') throw invalid(`queue of add is ${showValue(queue)}; it must be a queue or its name`);
   checkAddOptions({ attempts, backoff });
   if (retryScope !== undefined && retryScope !== 'jobs' && retryScope !== 'workers')
     throw invalid(`retryScope of the queue is ${showValue(retryScope)}; it must be 'jobs' or 'workers'`);
-  const options = { keepMs, key, keyConcurrency, priority, ...creationOptionsOf(given.creationOptions ?? given) };
+  const options = {
+    keepMs,
+    keepId,
+    key,
+    keyConcurrency,
+    priority,
+    ...creationOptionsOf(given.creationOptions ?? given),
+  };
   if (Object.values(options).some((value) => value !== undefined)) checkQueueOptions(options);
   return { name: checkTopicName(name), schema, attempts, backoff, retryScope, ...options };
 }
@@ -58,6 +65,13 @@ export function noticeRetryScope(options: AddOptions, queue: QueueDefinition<unk
   }
 }
 
+/** Tells a queue of `cluster.queue` that a job is on its way, so that its `result` does not report an earlier one. */
+export function announceJob(queue: string | QueueDefinition<unknown>, row: NewRow): void {
+  const { job } = JSON.parse(row.options) as StoredOptions;
+  const receiver: { expectJob?(options: AddOptions): void } = Object(queue);
+  receiver.expectJob?.({ addId: row.id, ...job });
+}
+
 /** Returns the row of a job without data. */
 export function toJobRow(
   rowId: string,
@@ -73,6 +87,7 @@ export function toJobRow(
   const stored: StoredOptions = {
     job: {
       id,
+      addId: options.addId,
       runAt: typeof runAt === 'object' ? runAt.getTime() : runAt,
       replace,
       attempts,
@@ -107,6 +122,10 @@ export function toJob(row: Row): RelayedJob | undefined {
   const runAt = dueTimeOf(row) ?? job.runAt;
   // `add` would take a small number for seconds, and refuse it.
   const options = runAt === undefined ? job : { ...job, runAt: new Date(Math.ceil(Number(runAt))) };
+  // The id of its row already names the add of a job. Only a kept one needs more, so that a repeat is dropped.
+  const needsAddId = job.addId === undefined && (job.id !== row.id || job.keepMs !== undefined);
+  // It is not enumerable, because a client up to 0.3.0 refuses the options that it does not know.
+  if (needsAddId) Object.defineProperty(options, 'addId', { value: row.id });
   return {
     data: row.value === null ? undefined : parseData(Buffer.from(row.value, 'base64').toString()),
     options,

@@ -13,7 +13,8 @@ export interface OutboxOptions {
   readonly schema?: string | undefined;
   /**
    * A channel on which each commit wakes the relay with `NOTIFY`, which saves up to 100 ms of latency. But PostgreSQL
-   * commits such transactions one at a time, and cannot prepare them for two-phase commit. Default `false`.
+   * commits such transactions one at a time, and cannot prepare them for two-phase commit. A relay behind a pooler polls
+   * instead. Default `false`.
    */
   readonly channel?: string | false | undefined;
   /**

@@ -22,7 +22,7 @@ import { nodeClock, nodeRandom } from '@streambus/runtime/node';
 import * as z from 'zod/mini';
 import type { Database, Queryable } from './database.ts';
 import { insertInOrder } from './insert-order.ts';
-import { noticeRetryScope, type QueueDefinition, readQueue, toJobRow } from './jobs.ts';
+import { announceJob, noticeRetryScope, type QueueDefinition, readQueue, toJobRow } from './jobs.ts';
 import { type OutboxOptions, readOutboxOptions } from './options.ts';
 import { OutboxRelay, type Relay, type RelayOptions } from './relay.ts';
 import { type NewRow, type TraceContext, toBase64, toRow } from './rows.ts';
@@ -70,9 +70,9 @@ export interface Outbox {
    * `partitions`, `replicationFactor` and `config` of `queue`.
    *
    * The job exists for `get` and `cancel` once it is relayed. A row that is relayed twice adds no second job while the
-   * first is unfinished.
+   * first is unfinished, or, from metadata level 19 on, while `keepMs` keeps it.
    *
-   * @returns the id of the row, which is also the job's unless `options` has one
+   * @returns the id of the row, which serves as the job's `id` and `addId` unless `options` has them
    * @throws ClientError for invalid data or options, before the transaction is used; errors of the database unchanged
    */
   add<Input>(
@@ -91,7 +91,7 @@ export interface Outbox {
    *   continues with other topics.
    * - If the database fails, or the client cannot reach the cluster or authenticate, it releases the lock for a standby
    *   and connects again.
-   * - If the client was closed, or the pooler is in transaction mode, it closes.
+   * - If the client was closed, it closes.
    */
   relay(options: RelayOptions): Relay;
   /** Lists the oldest rows that were set aside, by default 100. */
@@ -150,7 +150,8 @@ export function createOutbox(options: OutboxOptions = {}): Outbox {
       });
     },
     async add(transaction, queue, data, addOptions = {}) {
-      return await insert(checkQueryable('add', transaction), (id, trace) => {
+      let named: NewRow | undefined;
+      const rowId = await insert(checkQueryable('add', transaction), (id, trace) => {
         const definition = readQueue(queue);
         checkAddOptions(addOptions);
         if (Reflect.get(addOptions, 'signal') !== undefined)
@@ -158,10 +159,13 @@ export function createOutbox(options: OutboxOptions = {}): Outbox {
         if (wantsNotices) noticeRetryScope(addOptions, definition);
         // The caller may change the options while an asynchronous schema runs.
         const row = toJobRow(id, definition, addOptions, trace);
+        if (addOptions.id !== undefined) named = row;
         const json = new JobData(callbacks, definition.name, definition.schema).encode(data);
         const rowOf = (text: string | null): NewRow => ({ ...row, value: toBase64('the data', text) });
         return json instanceof Promise ? json.then(rowOf) : rowOf(json);
       });
+      if (named !== undefined) announceJob(queue, named);
+      return rowId;
     },
     relay: (relayOptions) => new OutboxRelay(table, relayOptions, nodeClock, nodeRandom, openTelemetry),
     async failed(database, listOptions = {}) {

@@ -17,7 +17,9 @@ interface QueuedRow {
 interface QueuedQuery {
   readonly kind: 'query';
   readonly boundary: Boundary | undefined;
-  readonly issue: () => void;
+  /** Resolves when the client can take the next query, and never rejects. */
+  readonly issue: () => Promise<undefined>;
+  isOverdue?: boolean;
   timer?: ReturnType<Clock['setTimer']>;
 }
 
@@ -33,7 +35,8 @@ const bypassed = new AsyncLocalStorage<ClientQueue>();
 /**
  * Gives each row its place among the queries of a client of `pg`, whose `query` is wrapped until the queue is empty.
  *
- * 1. Rows are inserted one at a time, in the order of the calls. The application's queries keep their order too.
+ * 1. Rows keep the order of the calls, and the application's queries keep theirs. The client gets one at a time, because
+ *    pg 9 has no queue of its own.
  * 2. No query overtakes a row, unless that waits for a codec, which may need the query's result.
  * 3. A savepoint statement never overtakes a row of its transaction.
  * 4. The end of a transaction overtakes a row only after a timeout. The insert then checks how the transaction ended.
@@ -43,7 +46,8 @@ class ClientQueue {
   readonly #direct: Queryable;
   readonly #unwrap: () => void;
   readonly #steps: (QueuedRow | QueuedQuery)[] = [];
-  #isInserting = false;
+  #isBusy = false;
+  #holds = 0;
   /** That of the preceding insert. It reveals a rollback through a `query` that was bound before it was wrapped. */
   #transactionId: string | undefined;
 
@@ -51,8 +55,10 @@ class ClientQueue {
     this.#client = client;
     this.#direct = { query: (text, values) => bypassed.run(this, () => client.query(text, values)) };
     this.#unwrap = wrapQuery(client, (parameters, query) => {
-      if (queues.get(client) !== this || bypassed.getStore() === this) return query();
-      return deferQuery(parameters, AsyncResource.bind(query), (issue) => {
+      if (queues.get(client) !== this || bypassed.getStore() === this) return query(parameters);
+      // A wrapper of the application may call `query` again.
+      const bound = AsyncResource.bind((given: unknown[]) => bypassed.run(this, query, given));
+      return deferQuery(parameters, bound, (issue) => {
         this.#steps.push({ kind: 'query', boundary: boundaryOf(parameters[0]), issue });
         this.#advance();
       });
@@ -96,39 +102,48 @@ class ClientQueue {
     });
   }
 
-  #advance(): void {
-    while (!this.#isInserting) {
-      const [first] = this.#steps;
-      if (first === undefined) {
-        this.#close();
-        return;
-      }
-      if (first.kind === 'row' && first.insert !== undefined) {
-        this.#steps.shift();
-        this.#isInserting = true;
-        void first.insert().then((transactionId) => {
-          this.#transactionId = transactionId;
-          this.#isInserting = false;
-          this.#advance();
-        });
-      } else if (!this.#issueNextQuery()) return;
-    }
+  /** Keeps `query` wrapped until a promise has settled. */
+  async holdUntil(finished: Promise<unknown>): Promise<void> {
+    this.#holds++;
+    await Promise.allSettled([finished]);
+    this.#holds--;
+    this.#advance();
   }
 
-  /** @returns false if there is none, or if it has to wait for a codec */
-  #issueNextQuery(): boolean {
+  #advance(): void {
+    if (this.#isBusy) return;
+    const [first] = this.#steps;
+    if (first === undefined) {
+      if (this.#holds === 0) this.#close();
+    } else if (first.kind === 'row' && first.insert !== undefined) {
+      this.#steps.shift();
+      void this.#occupy(first.insert);
+    } else this.#issueNextQuery();
+  }
+
+  /** @param step - resolves with a transaction id if it is an insert */
+  async #occupy(step: () => Promise<string | undefined>): Promise<void> {
+    this.#isBusy = true;
+    this.#transactionId = await step();
+    this.#isBusy = false;
+    this.#advance();
+  }
+
+  #issueNextQuery(): void {
     const query = this.#steps.find((step) => step.kind === 'query');
-    if (query === undefined) return false;
-    if (query.boundary !== undefined && this.#rowsBefore(query).length > 0) {
-      if (query.boundary === 'transaction')
-        query.timer ??= nodeClock.setTimer(codecTimeoutMs, () => this.#overtakeRows(query));
-      return false;
+    if (query === undefined) return;
+    if (query.boundary === undefined || this.#rowsBefore(query).length === 0) {
+      query.timer?.cancel();
+      this.#steps.splice(this.#steps.indexOf(query), 1);
+      void this.#occupy(query.issue);
+    } else if (query.isOverdue) {
+      void this.#occupy(() => this.#overtakeRows(query));
+    } else if (query.boundary === 'transaction') {
+      query.timer ??= nodeClock.setTimer(codecTimeoutMs, () => {
+        query.isOverdue = true;
+        this.#advance();
+      });
     }
-    query.timer?.cancel();
-    this.#steps.splice(this.#steps.indexOf(query), 1);
-    this.#transactionId = undefined;
-    query.issue();
-    return true;
   }
 
   /** The queued rows of the query's transaction. */
@@ -137,12 +152,11 @@ class ClientQueue {
     return rows.filter((row) => row.missedTransactionId === undefined);
   }
 
-  #overtakeRows(query: QueuedQuery): void {
+  async #overtakeRows(query: QueuedQuery): Promise<undefined> {
     const transactionId = currentTransactionId(this.#direct);
-    // Each row reports the failure when it has its turn.
-    void Promise.allSettled([transactionId]);
     for (const row of this.#rowsBefore(query)) row.missedTransactionId = transactionId;
-    this.#advance();
+    // Each row reports the failure when it has its turn.
+    await Promise.allSettled([transactionId]);
   }
 
   #close(): void {
@@ -153,12 +167,14 @@ class ClientQueue {
   }
 }
 
+type Query = (parameters: unknown[]) => unknown;
+
 /** @returns a function that restores `query` */
-function wrapQuery(client: Queryable, intercept: (parameters: unknown[], query: () => unknown) => unknown): () => void {
+function wrapQuery(client: Queryable, intercept: (parameters: unknown[], query: Query) => unknown): () => void {
   const original = client.query;
   const isInherited = !Object.hasOwn(client, 'query');
   const wrapper = (...parameters: unknown[]): unknown =>
-    intercept(parameters, () => Reflect.apply(original, client, parameters));
+    intercept(parameters, (given) => Reflect.apply(original, client, given));
   Object.assign(client, { query: wrapper });
   return () => {
     // The application may have installed a wrapper of its own meanwhile.
@@ -169,10 +185,29 @@ function wrapQuery(client: Queryable, intercept: (parameters: unknown[], query: 
 }
 
 /** Returns what `pg` would: a submittable such as a cursor, or else a promise, which a caller with a callback ignores. */
-function deferQuery([config]: unknown[], query: () => unknown, enqueue: (issue: () => void) => void): unknown {
-  const issue = async (): Promise<unknown> => query();
-  const result = new Promise((resolve) => enqueue(() => resolve(issue())));
-  return isObject(config) && typeof Reflect.get(config, 'submit') === 'function' ? config : result;
+function deferQuery(parameters: unknown[], query: Query, enqueue: (issue: QueuedQuery['issue']) => void): unknown {
+  const [config] = parameters;
+  const isSubmittable = isObject(config) && typeof Reflect.get(config, 'submit') === 'function';
+  const callback = isSubmittable ? undefined : parameters.at(-1);
+  const finished = Promise.withResolvers<undefined>();
+  const finish = (): void => finished.resolve(undefined);
+  async function issue(): Promise<unknown> {
+    if (typeof callback !== 'function') return await query(parameters);
+    const called = Promise.withResolvers<void>();
+    const onResult = (...results: unknown[]): void => {
+      called.resolve();
+      bypassed.exit(() => callback(...results));
+    };
+    await query(parameters.with(-1, onResult));
+    return await called.promise;
+  }
+  const result = new Promise((resolve) =>
+    enqueue(() => {
+      resolve(issue().finally(finish));
+      return finished.promise;
+    }),
+  );
+  return isSubmittable ? config : result;
 }
 
 /** False for a pool or an adapter, through which the application's `commit` does not pass. */
@@ -186,7 +221,16 @@ export function insertOnClient(
   client: Queryable,
   createRow: () => NewRow | Promise<NewRow>,
 ): Promise<string> {
+  return queueOf(client).insert(table, createRow);
+}
+
+/** Gives a client one query at a time until a promise has settled, and the queries that wait by then have finished. */
+export function serializeQueries(client: Queryable, until: Promise<unknown>): Promise<void> {
+  return queueOf(client).holdUntil(until);
+}
+
+function queueOf(client: Queryable): ClientQueue {
   const queue = queues.get(client) ?? new ClientQueue(client);
   queues.set(client, queue);
-  return queue.insert(table, createRow);
+  return queue;
 }

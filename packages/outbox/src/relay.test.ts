@@ -27,7 +27,7 @@ function createWorld(topics: readonly string[]) {
     listen: async () => {},
     retryUnknownOptions: async () => {},
     async read(
-      session: { readonly id: string },
+      _session: Database,
       maxRows: number,
       _maxBytes: number,
       skipped: readonly string[],
@@ -36,7 +36,7 @@ function createWorld(topics: readonly string[]) {
       const found = rows
         .filter(({ id, topic }) => !skipped.includes(topic) && inFlight.every((row) => row.id !== id))
         .slice(0, maxRows);
-      return found.map((row) => ({ ...row, tableOid: 'oid', sessionId: session.id }));
+      return found.map((row) => ({ ...row, tableOid: 'oid' }));
     },
     hasRowAfter: async (_session: Database, position: string) =>
       rows.some((row) => Number(row.position) > Number(position)),
@@ -46,9 +46,9 @@ function createWorld(topics: readonly string[]) {
   } as unknown as OutboxTable;
   const query = async () => {
     queryTimesMs.push(clock.monotonicMs());
-    return { rows: [] };
+    return { rows: [{ pid: '7' }] };
   };
-  const pool = { connect: async () => ({ query, on() {}, release() {} }) };
+  const pool = { connect: async () => ({ processID: 7, query, on() {}, release() {} }) };
   return {
     clock,
     table,

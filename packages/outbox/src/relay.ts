@@ -9,7 +9,6 @@ import {
   is,
   type OptionsReader,
   type Random,
-  randomUuid,
   reportIfProgrammingError,
   toError,
   upgradeNotice,
@@ -19,8 +18,9 @@ import {
 import * as z from 'zod/mini';
 import type { DatabasePool } from './database.ts';
 import { type BatchPlan, FailingTopics, retryBounds } from './failing-topics.ts';
+import { FairReads } from './fair-reads.ts';
 import { IdleReads } from './idle-reads.ts';
-import { TransactionPoolerError } from './pooler.ts';
+import { LockLostError, type RelayLock, tryLock } from './lock.ts';
 import type { Row } from './rows.ts';
 import { type BatchResult, type RelayCluster, sendBatch } from './send-batch.ts';
 import { Session } from './session.ts';
@@ -28,14 +28,15 @@ import type { OutboxTable, ReadRow } from './table.ts';
 
 export interface RelayOptions {
   /**
-   * The relay keeps one connection of this pool. It closes with an error if that leads to a pooler in transaction mode.
+   * The relay keeps one connection of this pool, which may lead to a pooler in session or transaction mode.
    * Set the pool's `connectionTimeoutMillis`, or connection attempts without a response fill it.
    */
   readonly pool: DatabasePool;
   readonly cluster: RelayCluster;
   /**
    * How often an idle relay reads the table (default 100, or 1000 with a `channel`), and a standby tries the lock
-   * (1000). Without a `channel`, a row waits this long.
+   * (1000). Without a `channel`, a row waits this long. Behind a pooler, the relay cannot listen on its `channel`, and
+   * reads at least every 100 ms instead.
    * While a long transaction makes reading slow, the first row, and one that commits after a later one, can wait 5 seconds.
    */
   readonly pollIntervalMs?: number | undefined;
@@ -47,7 +48,7 @@ export interface RelayOptions {
   readonly minDelayMs?: number | undefined;
   /**
    * The timeout for connecting and for each query, after which the relay connects again. With PostgreSQL 14 and later,
-   * a frozen relay loses its lock after twice this time. Default 30,000.
+   * or behind a pooler, a frozen relay loses its lock after twice this time. Default 30,000.
    */
   readonly databaseTimeoutMs?: number | undefined;
   /** The rows that are read, sent and deleted together, and so the most that a crash sends again. Default 500. */
@@ -113,16 +114,23 @@ function mayBeOfThisClient(error: Error, { acknowledged }: BatchResult): boolean
 /** A relay outlives the request or span in which it was started, and must not inherit its context. */
 const inContextOfImport = AsyncLocalStorage.snapshot();
 
+/** Rows that were read while the batch before them was sent. */
+interface NextBatch {
+  readonly rows: readonly ReadRow[];
+  /** False for the rows of other tenants behind a backlog. */
+  readonly isOldest: boolean;
+}
+
 export class OutboxRelay implements Relay {
   readonly #table: OutboxTable;
   readonly #options: RelaySettings;
   readonly #clock: Clock;
-  readonly #random: Random;
   readonly #openTelemetry: OpenTelemetryApi | undefined;
   readonly #backoff: Backoff;
   readonly #stop = new AbortController();
   readonly #failingTopics = new FailingTopics();
   readonly #idleReads = new IdleReads();
+  readonly #fairReads: FairReads;
   readonly #running: Promise<void>;
   #state: Relay['state'] = 'connecting';
   #session: Session | undefined;
@@ -146,7 +154,7 @@ export class OutboxRelay implements Relay {
       );
     }
     this.#clock = clock;
-    this.#random = random;
+    this.#fairReads = new FairReads(table, this.#options, clock);
     this.#openTelemetry = openTelemetry;
     this.#backoff = new Backoff(retryBounds, random);
     this.#running = inContextOfImport(() => this.#run());
@@ -172,16 +180,20 @@ export class OutboxRelay implements Relay {
 
   async #run(): Promise<void> {
     while (!this.#stop.signal.aborted) {
-      const session = new Session(randomUuid(this.#random), this.#clock, this.#options.databaseTimeoutMs);
+      const session = new Session(this.#clock, this.#options.databaseTimeoutMs);
       this.#session = session;
       try {
-        const lockedOid = await this.#acquireLock(session);
-        let readAhead: ReadRow[] | undefined;
-        while (!this.#stop.signal.aborted) readAhead = await this.#relayBatch(session, lockedOid, readAhead);
+        await this.#open(session);
+        while (!this.#stop.signal.aborted) {
+          const lock = await tryLock(this.#table, session, this.#clock);
+          if (lock !== undefined) await this.#relayWhileLocked(session, lock);
+          this.#state = 'standby';
+          this.#backoff.reset();
+          await this.#sleep(this.#options.pollIntervalMs ?? 1000);
+        }
       } catch (thrown) {
         reportIfProgrammingError(thrown);
         if (!this.#stop.signal.aborted) this.#report(toError(thrown));
-        if (thrown instanceof TransactionPoolerError) this.#stop.abort();
       }
       session.end();
       this.#state = 'connecting';
@@ -190,56 +202,65 @@ export class OutboxRelay implements Relay {
     this.#state = 'closed';
   }
 
-  /** @returns the OID of the locked table */
-  async #acquireLock(session: Session): Promise<string> {
+  async #open(session: Session): Promise<void> {
     const notify = (): void => {
       this.#isNotified = true;
       if (this.#session === session && this.#state !== 'connecting') this.#wake?.();
     };
     session.ended.addEventListener('abort', notify);
     await session.open(this.#options.pool, notify);
-    let lockedOid = await this.#table.tryLock(session);
-    while (lockedOid === undefined) {
-      this.#state = 'standby';
-      this.#backoff.reset();
-      await this.#sleep(this.#options.pollIntervalMs ?? 1000);
-      lockedOid = await this.#table.tryLock(session);
-    }
-    await this.#table.listen(session);
-    // On a read replica or without the permission to delete, the relay would send the same rows again and again.
-    await this.#table.delete(session, []);
-    await this.#table.retryUnknownOptions(session);
-    this.#state = 'active';
-    return lockedOid;
   }
 
-  /**
-   * @param readAhead - the result of the previous call
-   * @returns the rows of the next batch, if they were read while this one was sent
-   */
-  async #relayBatch(session: Session, lockedOid: string, readAhead?: ReadRow[]): Promise<ReadRow[] | undefined> {
+  async #relayWhileLocked(session: Session, lock: RelayLock): Promise<void> {
+    try {
+      await lock.hold();
+      if (session.isDirect) await this.#table.listen(session);
+      // On a read replica or without the permission to delete, the relay would send the same rows again and again.
+      await this.#table.delete(session, []);
+      await this.#table.retryUnknownOptions(session);
+      this.#state = 'active';
+      let next: NextBatch | undefined;
+      while (!this.#stop.signal.aborted) next = await this.#relayBatch(session, lock, next);
+      await lock.commit();
+    } catch (thrown) {
+      if (!(thrown instanceof LockLostError)) throw thrown;
+    }
+  }
+
+  /** @param readAhead - the result of the previous call */
+  async #relayBatch(session: Session, lock: RelayLock, readAhead?: NextBatch): Promise<NextBatch | undefined> {
     const { maxBatchRows, maxBatchBytes } = this.#options;
+    await lock.hold();
+    // Between two transactions, another relay may have sent these rows.
+    if (readAhead && !session.isDirect && !(await this.#table.hasAll(session, readAhead.rows))) return undefined;
     const plan = this.#failingTopics.plan(this.#clock.monotonicMs());
     this.#isNotified = false;
-    const rows = readAhead ?? (await this.#table.read(session, maxBatchRows, maxBatchBytes, plan.skipped));
+    const rows = readAhead?.rows ?? (await this.#table.read(session, maxBatchRows, maxBatchBytes, plan.skipped));
     if (rows[0] === undefined) {
-      await this.#idle(session, plan);
+      await this.#idle(session, lock, plan);
       return undefined;
     }
-    if (rows[0].sessionId !== session.id) throw new TransactionPoolerError();
-    if (rows[0].tableOid !== lockedOid)
+    if (rows[0].tableOid !== lock.tableOid)
       throw new ClientError('CLIENT_INVALID', 'the table of the outbox was replaced, so the relay locks it again');
     this.#idleReads.onRows(rows);
-    const hasBacklog = rows.length === maxBatchRows && this.#failingTopics.isEmpty;
-    // The acknowledged rows are deleted even if this read fails. The next one reports the error.
-    const next = hasBacklog
-      ? this.#table.read(session, maxBatchRows, maxBatchBytes, [], rows).catch(fallbackTo([]))
-      : [];
-    const [result, nextRows] = await Promise.all([this.#send(session, rows), next]);
-    await this.#finishBatch(session, plan, result);
+    // On a direct connection, the acknowledged rows are deleted even if this read fails. The next one reports the error.
+    const reading = readAhead?.isOldest === false ? undefined : this.#readAhead(session, rows, plan);
+    const [next, result] = await Promise.all([reading?.catch(fallbackTo(undefined)), this.#send(session, rows)]);
+    await this.#finishBatch(session, lock, plan, result);
     this.#backoff.reset();
-    // Rows that remain must go before those that were read ahead.
-    return result.acknowledged.length === rows.length && nextRows.length > 0 ? nextRows : undefined;
+    if (next === undefined || result.errors.size > 0) return undefined;
+    // Rows that remain must go before later ones of their keys.
+    return next.isOldest && result.acknowledged.length < rows.length ? undefined : next;
+  }
+
+  async #readAhead(session: Session, inFlight: readonly ReadRow[], plan: BatchPlan): Promise<NextBatch | undefined> {
+    const { maxBatchRows, maxBatchBytes } = this.#options;
+    const isTurnOfOthers = this.#fairReads.isDue(inFlight);
+    const others = isTurnOfOthers ? await this.#fairReads.readPast(session, inFlight, plan.skipped) : [];
+    if (others.length > 0) return { rows: others, isOldest: false };
+    if (inFlight.length < maxBatchRows || !this.#failingTopics.isEmpty) return undefined;
+    const rows = await this.#table.read(session, maxBatchRows, maxBatchBytes, [], inFlight);
+    return rows.length > 0 ? { rows, isOldest: true } : undefined;
   }
 
   #send(session: Session, rows: readonly Row[]): Promise<BatchResult> {
@@ -252,18 +273,27 @@ export class OutboxRelay implements Relay {
     });
   }
 
-  async #idle(session: Session, plan: BatchPlan): Promise<void> {
+  async #idle(session: Session, lock: RelayLock, plan: BatchPlan): Promise<void> {
     this.#failingTopics.onEmpty(plan);
     // While rows fail, the lock is released for longer each time, until a standby finds it free.
     if (this.#failingTopics.isEmpty) this.#backoff.reset();
     this.#idleReads.onEmpty(this.#clock.monotonicMs() - plan.startedMs - session.roundTripMs);
-    await this.#waitForRows(session, plan);
+    await this.#waitForRows(session, lock, plan);
   }
 
-  async #waitForRows(session: Session, { skipped }: BatchPlan): Promise<void> {
-    const { pollIntervalMs = this.#table.notifies ? 1000 : defaultPollIntervalMs } = this.#options;
+  #pollIntervalMs({ isDirect }: Session): number {
+    const { notifies } = this.#table;
+    const { pollIntervalMs = notifies ? 1000 : defaultPollIntervalMs } = this.#options;
+    return notifies && !isDirect ? Math.min(pollIntervalMs, defaultPollIntervalMs) : pollIntervalMs;
+  }
+
+  async #waitForRows(session: Session, lock: RelayLock, { skipped }: BatchPlan): Promise<void> {
+    const pollIntervalMs = this.#pollIntervalMs(session);
     const { backoffMs, lastPosition } = this.#idleReads;
     for (let waitedMs = pollIntervalMs; ; waitedMs += pollIntervalMs) {
+      // A transaction that has not read the table holds up neither vacuum nor a migration.
+      await lock.commit();
+      await lock.hold();
       const untilRetryMs = this.#failingTopics.nextRetryAtMs - this.#clock.monotonicMs();
       if (!this.#isNotified && untilRetryMs > 0) await this.#sleep(Math.min(pollIntervalMs, untilRetryMs));
       const isDue = waitedMs >= backoffMs || untilRetryMs <= pollIntervalMs;
@@ -272,12 +302,16 @@ export class OutboxRelay implements Relay {
     }
   }
 
-  async #finishBatch(session: Session, plan: BatchPlan, result: BatchResult): Promise<void> {
+  async #finishBatch(session: Session, lock: RelayLock, plan: BatchPlan, result: BatchResult): Promise<void> {
     const { acknowledged, refused, errors } = result;
     session.ended.throwIfAborted();
     if (acknowledged.length > 0) await this.#table.delete(session, acknowledged);
+    // A failure below must not undo the deletion, and `onError` must find its row among the failed ones.
+    await lock.commit();
     for (const [row, error] of refused) {
+      await lock.hold();
       await this.#table.setAside(session, row, `${error.code}: ${error.message}`);
+      await lock.commit();
       this.#report(error, row);
     }
     this.#failingTopics.onBatch(plan, result, this.#clock.monotonicMs());

@@ -108,7 +108,7 @@ export function partitionOf(row: Row): number | undefined {
 }
 
 export function jobKeyOf(row: Row): string | undefined {
-  return (JSON.parse(row.options) as StoredOptions).job?.key;
+  return row.options.includes('"key"') ? (JSON.parse(row.options) as StoredOptions).job?.key : undefined;
 }
 
 export function toStoredDelay(delayMs = 0): string | null {

@@ -9,7 +9,7 @@ import {
   wantsUpgradeNotices,
   warnOnce,
 } from '@streambus/runtime';
-import { BatchQueues, type RelayQueue } from './batch-queues.ts';
+import { type AddInSequence, BatchQueues, openSequence, type RelayQueue } from './batch-queues.ts';
 import { BatchTopics, type RelayAdmin } from './batch-topics.ts';
 import { toChains } from './chains.ts';
 import { toJob } from './jobs.ts';
@@ -32,7 +32,7 @@ export interface BatchResult {
 }
 
 export interface BatchContext {
-  /** Asked before each row. */
+  /** Asked before each row, or sequence of jobs. */
   readonly mayContinue: () => boolean;
   /** Rows in flight are abandoned. */
   readonly abort: AbortSignal;
@@ -44,9 +44,13 @@ export interface BatchContext {
 /** A record that arrives after its due time is appended at once, and would overtake those that are being delivered. */
 const defaultMinDelayMs = 1000;
 
+/** Each refused row takes a round trip, for which the next batch waits. */
+const maxRefusalsPerChain = 10;
+
 /**
- * Sends rows. Different keys are sent concurrently, and a row only after the previous one of its key is acknowledged or
- * refused: the client may deliver a record although an earlier one has timed out.
+ * Sends rows. Different keys are sent concurrently. The jobs of a key go together, as a sequence that the client ends at
+ * its first failure. Any other row is sent only after the previous one of its key is acknowledged or refused: the client
+ * may deliver a record although an earlier one has timed out.
  */
 export async function sendBatch(
   cluster: RelayCluster,
@@ -65,10 +69,27 @@ export async function sendBatch(
   const abandoned = untilAborted(finished.promise, abort);
   abandoned.catch(fallbackTo(undefined));
 
-  async function sendRow(row: Row): Promise<unknown> {
-    const job = toJob(row);
-    if (job !== undefined)
-      return Promise.race([queues.get(row.topic, job.queue).add(job.data, job.options), abandoned]);
+  /** Starts the first row of a chain, and the jobs that can follow it in a sequence. */
+  function start(chain: readonly Row[]): Promise<unknown>[] {
+    const sent: Promise<unknown>[] = [];
+    let sequence: AddInSequence | undefined;
+    try {
+      for (const row of chain) {
+        const job = toJob(row);
+        if (job === undefined) return sent.length > 0 ? sent : [inTraceOf(openTelemetry, row, () => sendRecord(row))];
+        const queue = queues.get(row.topic, job.queue);
+        sequence ??= openSequence(queue);
+        const add = () => sequence?.(job.data, job.options) ?? queue.add(job.data, job.options);
+        sent.push(Promise.race([inTraceOf(openTelemetry, row, add), abandoned]));
+        if (sequence === undefined) break;
+      }
+    } catch (thrown) {
+      sent.push(Promise.reject(thrown));
+    }
+    return sent;
+  }
+
+  async function sendRecord(row: Row): Promise<unknown> {
     const record = toRecord(row);
     const dueMs = dueTimeOf(row);
     const sendWith = (changes: Partial<OutgoingRecord>) =>
@@ -92,34 +113,43 @@ export async function sendBatch(
     return untilAborted(topics.lacksPartition(row.topic, partition), abort).catch(fallbackTo(false));
   }
 
-  /** Removes the row from its chain once it is acknowledged. @returns the error if it was refused */
-  async function send(row: Row, chain: Row[], isAlone: boolean): Promise<ClientError | undefined> {
-    try {
-      await inTraceOf(openTelemetry, row, () => sendRow(row));
+  /**
+   * Removes the rows before the first failure from their chain. Later ones are sent again even if they have arrived, so
+   * that the last replacement of a job still wins.
+   *
+   * @returns the error if the row that is now the first was refused
+   */
+  async function send(chain: Row[], isAlone: boolean): Promise<ClientError | undefined> {
+    const outcomes = await Promise.allSettled(start(chain));
+    const failure = outcomes.find((outcome) => outcome.status === 'rejected');
+    for (const row of chain.splice(0, failure ? outcomes.indexOf(failure) : outcomes.length))
       result.acknowledged.push(row);
-      chain.shift();
-    } catch (thrown) {
-      if (!isAlone && mayFitAlone(thrown)) return thrown;
-      if (isRejected(thrown) && (isRefusal(thrown) || (await isPartitionMissing(thrown, row)))) return thrown;
-      reportIfProgrammingError(thrown);
-      if (!result.errors.has(row.topic)) result.errors.set(row.topic, toError(thrown));
-    }
+    const [row] = chain;
+    if (failure === undefined || row === undefined) return undefined;
+    const thrown: unknown = failure.reason;
+    if (!isAlone && mayFitAlone(thrown)) return thrown;
+    if (isRejected(thrown) && (isRefusal(thrown) || (await isPartitionMissing(thrown, row)))) return thrown;
+    reportIfProgrammingError(thrown);
+    if (!result.errors.has(row.topic)) result.errors.set(row.topic, toError(thrown));
     return undefined;
+  }
+
+  /** A broker may refuse a whole record batch for one invalid record, so only a row that is refused alone is set aside. */
+  async function findRefused(chain: readonly Row[]): Promise<void> {
+    for (const row of chain.slice(0, maxRefusalsPerChain)) {
+      const refusal = maySend(row) ? await send([row], true) : undefined;
+      if (refusal === undefined) return;
+      result.refused.set(row, refusal);
+    }
   }
 
   const chains = toChains(rows);
   await Promise.all(
     chains.map(async (chain) => {
-      for (const row of [...chain]) if (!maySend(row) || (await send(row, chain, false)) !== undefined) return;
+      while (chain[0] !== undefined && maySend(chain[0])) if ((await send(chain, false)) !== undefined) return;
     }),
   );
-  // A broker may refuse a whole record batch for one invalid record, so only a row that is refused alone is set aside.
-  for (const chain of chains) {
-    const [row] = chain;
-    if (row === undefined || !maySend(row)) continue;
-    const refusal = await send(row, chain, true);
-    if (refusal !== undefined) result.refused.set(row, refusal);
-  }
+  for (const chain of chains) if (chain.length > 0) await findRefused(chain);
   finished.resolve();
   return result;
 }
@@ -145,9 +175,11 @@ function isRejected(thrown: unknown): thrown is ClientError {
   return thrown instanceof ClientError && thrown.outcome === 'rejected';
 }
 
-/** A queue may have refused the row because of the other rows in its record batch. */
+/** A queue, or the client's buffer, may have had no room for the row because of those that were sent with it. */
 function mayFitAlone(thrown: unknown): thrown is ClientError {
-  return thrown instanceof ClientError && thrown.kafkaError === 'POLICY_VIOLATION';
+  return (
+    thrown instanceof ClientError && (thrown.kafkaError === 'POLICY_VIOLATION' || thrown.code === 'CLIENT_BUFFER_FULL')
+  );
 }
 
 /** Whether the error concerns the record itself, and not the state of its topic or of the cluster. */

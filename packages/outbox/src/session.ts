@@ -1,18 +1,18 @@
 import { setMaxListeners } from 'node:events';
 import { ClientError } from '@streambus/client/parts';
-import { type Clock, fallbackTo, type Timer, untilAborted } from '@streambus/runtime';
+import { type Clock, type Timer, untilAborted } from '@streambus/runtime';
 import type { Database, DatabaseConnection, DatabasePool } from './database.ts';
-import { shareSessions, TransactionPoolerError } from './pooler.ts';
 
 /**
  * Makes the server release the lock about 30 seconds after the relay's machine has vanished, or after a frozen relay
  * has stopped reading a large result, during which the session is not idle.
  */
-const keepAliveSettings = `set tcp_keepalives_idle = 15; set tcp_keepalives_interval = 5;
-  set tcp_keepalives_count = 3; set tcp_user_timeout = 30000`;
-
-/** The pool, or a pooler in session mode, may have no second connection to spare. */
-const maxProbeMs = 5000;
+const keepAliveSettings = [
+  'tcp_keepalives_idle = 15',
+  'tcp_keepalives_interval = 5',
+  'tcp_keepalives_count = 3',
+  'tcp_user_timeout = 30000',
+];
 
 type Result = Awaited<ReturnType<Database['query']>>;
 
@@ -20,10 +20,9 @@ type Result = Awaited<ReturnType<Database['query']>>;
  * One database connection of a relay, with a timeout for each step. It cannot be used after a failure.
  *
  * Its lock is a lease: the server ends a session that is idle for twice the timeout, and heartbeats renew it.
+ * Behind a pooler, other clients may use the server's session, so nothing outlasts a transaction there.
  */
 export class Session implements Database {
-  /** Stored in the server's setting `streambus.session`. */
-  readonly id: string;
   readonly #clock: Clock;
   readonly #timeoutMs: number;
   readonly #leaseMs: number;
@@ -33,9 +32,10 @@ export class Session implements Database {
   #heartbeatTimer: Timer | undefined;
   #heartbeat: Promise<unknown> | undefined;
   #roundTripMs = Number.POSITIVE_INFINITY;
+  #isDirect = false;
+  #isInTransaction = false;
 
-  constructor(id: string, clock: Clock, timeoutMs: number) {
-    this.id = id;
+  constructor(clock: Clock, timeoutMs: number) {
     this.#clock = clock;
     this.#timeoutMs = timeoutMs;
     this.#leaseMs = Math.min(2 * timeoutMs, 2 ** 31 - 1);
@@ -58,6 +58,15 @@ export class Session implements Database {
     return this.#roundTripMs;
   }
 
+  /** Whether the connection is known to have the server's session to itself. */
+  get isDirect(): boolean {
+    return this.#isDirect;
+  }
+
+  get isInTransaction(): boolean {
+    return this.#isInTransaction;
+  }
+
   async open(pool: DatabasePool, onNotification: () => void): Promise<void> {
     await this.#connect(pool);
     this.#connection?.on('notification', onNotification);
@@ -69,23 +78,35 @@ export class Session implements Database {
       throw new ClientError('CLIENT_INVALID', message);
     }
     const processId = this.#connection?.processID;
-    const isPooled = typeof processId === 'number' && String(processId) !== server?.pid;
-    if (isPooled && (await this.#sharesSessions(pool))) throw new TransactionPoolerError();
-    // statement_timeout: the server does not notice a closed connection while a statement is blocked.
-    // row_security: a query fails if a policy applies to it, instead of silently skipping rows.
+    this.#isDirect = typeof processId === 'number' && String(processId) === server?.pid;
+    if (!this.#isDirect) return;
     // idle_session_timeout exists since PostgreSQL 14.
-    await this.query(
-      `${keepAliveSettings}; set statement_timeout = ${this.#leaseMs}; set row_security = off;
-      select set_config('streambus.session', '${this.id}', false);
-      select set_config(name, '${this.#leaseMs}', false) from pg_settings where name = 'idle_session_timeout'`,
-      [],
-    );
+    const lease = `select set_config(name, '${this.#leaseMs}', false) from pg_settings where name = 'idle_session_timeout'`;
+    await this.query(`${this.#settings('session')}; ${lease}`, []);
+  }
+
+  async begin(): Promise<void> {
+    this.#isInTransaction = true;
+    const lease = `set local idle_in_transaction_session_timeout = ${this.#leaseMs}`;
+    // At a stricter level, the snapshot would be older than the lock, and could show rows that were sent already.
+    await this.query(`begin isolation level read committed; ${this.#settings('local')}; ${lease}`, []);
+  }
+
+  async commit(): Promise<void> {
+    if (this.#isInTransaction) await this.query('commit', []);
+    this.#isInTransaction = false;
   }
 
   async query(text: string, values: (string | null)[]): Promise<Result> {
     // pg takes one query at a time.
     while (this.#heartbeat !== undefined) await this.#heartbeat;
-    return await this.#query(text, values);
+    try {
+      return await this.#query(text, values);
+    } catch (thrown) {
+      // An error aborts the transaction, which releases its lock at once.
+      if (this.#isInTransaction) this.end(thrown);
+      throw thrown;
+    }
   }
 
   /** Destroys the connection. Back in the pool, it would keep the lock. */
@@ -106,15 +127,11 @@ export class Session implements Database {
     await this.#withTimeout('provide a connection', connecting, advice);
   }
 
-  /** Without a second connection the result is false, and the relay relies on {@link id}, which each read returns. */
-  async #sharesSessions(pool: DatabasePool): Promise<boolean> {
-    const second = new Session(this.id, this.#clock, Math.min(this.#timeoutMs, maxProbeMs));
-    try {
-      const probe = second.#connect(pool).then(() => shareSessions(this, second));
-      return await untilAborted(probe.catch(fallbackTo(false)), this.ended);
-    } finally {
-      second.end();
-    }
+  #settings(scope: 'session' | 'local'): string {
+    // statement_timeout: the server does not notice a closed connection while a statement is blocked.
+    // row_security: a query fails if a policy applies to it, instead of silently skipping rows.
+    const settings = [...keepAliveSettings, `statement_timeout = ${this.#leaseMs}`, 'row_security = off'];
+    return settings.map((setting) => `set ${scope} ${setting}`).join('; ');
   }
 
   async #query(text: string, values: (string | null)[]): Promise<Result> {

@@ -15,8 +15,43 @@ export interface FailedRow {
 export interface ReadRow extends Row {
   /** A table that is dropped and created again has another OID, and so another lock. */
   readonly tableOid: string;
-  /** The id of the `Session` that has last configured the server's session. */
-  readonly sessionId: string | null;
+  /** The size of the batch up to and including this row. */
+  readonly batchBytes: string;
+}
+
+/** Limits a read that passes a backlog. */
+interface Scan {
+  /** Results of {@link tenantOf}. */
+  readonly skippedTenants: readonly string[];
+  readonly lastPosition: string;
+}
+
+/**
+ * A job's key is cut out of the text, because PostgreSQL's JSON operators are slower, and fail for a row that has a NUL
+ * anywhere. Keys that differ only after a quotation mark count as one tenant, which keeps their order too.
+ */
+const beforeJobKey = ',"key":"';
+const tenantOfRow = `topic || ' ' || split_part(split_part(options::text, '${beforeJobKey}', 2), '"', 1)`;
+
+/** The topic of a row, and its job's key if it has one. */
+export function tenantOf({ topic, options }: Row): string {
+  return `${topic} ${options.split(beforeJobKey, 2)[1]?.split('"', 1)[0] ?? ''}`;
+}
+
+/**
+ * Selects the rows of {@link identify}. It matches the ids too, because `truncate … restart identity` gives the same
+ * positions to other rows.
+ *
+ * The statistics of an outbox are usually those of an almost empty table. The range and `is true` leave the planner
+ * one choice whatever it estimates: it scans that range of the index, and looks each row up in a hash table.
+ */
+const identifiedRows = `not failed and position between $3::text::bigint and $4::text::bigint
+  and ((position, id) in (select * from unnest((select $1::text::bigint[]), (select $2::text::uuid[])))) is true`;
+
+function identify(rows: readonly Row[]): (string | null)[] {
+  const sorted = rows.toSorted((one, other) => Number(BigInt(one.position) - BigInt(other.position)));
+  const positions = sorted.map((row) => row.position);
+  return [toArray(positions), toArray(sorted.map((row) => row.id)), positions[0] ?? null, positions.at(-1) ?? null];
 }
 
 /** The first key of the advisory lock, "SBOX" in ASCII. The second is the OID of the table, or 0 during `install`. */
@@ -100,15 +135,22 @@ export class OutboxTable {
   }
 
   /**
-   * Takes the relay's lock, which lasts until the connection ends.
+   * Takes the relay's lock until the session ends, or only for this statement, to see whether it is free.
    *
    * @returns the OID of the table, or undefined if another relay has the lock
    */
-  async tryLock(connection: Database): Promise<string | undefined> {
+  async tryLock(connection: Database, scope: 'session' | 'statement'): Promise<string | undefined> {
+    const lock = scope === 'session' ? 'pg_try_advisory_lock' : 'pg_try_advisory_xact_lock';
     const text = `select $1::text::regclass::oid::text as oid
-      where pg_try_advisory_lock(${lockClass}, $1::text::regclass::oid::int)`;
+      where ${lock}(${lockClass}, $1::text::regclass::oid::int)`;
     const [locked] = (await connection.query(text, [this.#regclass])).rows as { oid: string }[];
     return locked?.oid;
+  }
+
+  /** The query has no parameters, because their portal would keep a snapshot while the transaction is idle. */
+  async tryLockInTransaction(connection: Database, tableOid: string): Promise<boolean> {
+    const text = `select 1 where pg_try_advisory_xact_lock(${lockClass}, ${Number(tableOid)}::oid::int)`;
+    return (await connection.query(text, [])).rows.length > 0;
   }
 
   async listen(connection: Database): Promise<void> {
@@ -127,24 +169,40 @@ export class OutboxTable {
     maxBytes: number,
     skippedTopics: string[],
     inFlight: readonly Row[] = [],
+    scan?: Scan,
   ): Promise<ReadRow[]> {
+    const ofScan = `and position <= (select $6::text::bigint) and ${tenantOfRow} not in (select unnest($7::text::text[]))`;
     const text = `select position::text, id::text, topic, encode(key, 'base64') as key,
         encode(value, 'base64') as value, options::text, (select $4::text::regclass::oid::text) as "tableOid",
-        current_setting('streambus.session', true) as "sessionId",
+        (bytes_before + bytes)::text as "batchBytes",
         ceil(extract(epoch from due_at) * 1000)::bigint::text as "dueMs"
       from (
         select *, sum(bytes) over (order by position) - bytes as bytes_before
         from (
           select *, coalesce(length(key), 0) + coalesce(length(value), 0) + octet_length(options::text) as bytes
           from ${this.#name} where not failed and topic not in (select unnest($3::text::text[]))
-            and position not in (select unnest((select $5::text::bigint[])))
+            and position not in (select unnest((select $5::text::bigint[]))) ${scan === undefined ? '' : ofScan}
           order by position limit $1::text::int
         ) as oldest
       ) as batch
       where bytes_before < $2::text::bigint order by batch.position`;
     const positions = toArray(inFlight.map((row) => row.position));
     const values = [String(maxRows), String(maxBytes), toArray(skippedTopics), this.#regclass, positions];
+    if (scan !== undefined) values.push(scan.lastPosition, toArray(scan.skippedTenants));
     return (await connection.query(text, values)).rows as ReadRow[];
+  }
+
+  /** Those of `rows` whose topic and key are also those of a row that `batch` has passed. */
+  async withKeyOfOtherRow(connection: Database, rows: readonly Row[], batch: readonly Row[]): Promise<Row[]> {
+    const text = `select distinct topic, encode(key, 'base64') as key from ${this.#name}
+      where not failed and position < (select $1::text::bigint)
+        and (key in (select decode(unnest($2::text::text[]), 'base64'))) is true
+        and position not in (select unnest((select $3::text::bigint[])))`;
+    const positions = batch.map((row) => row.position);
+    const values = [positions.at(-1) ?? null, toArray(rows.flatMap((row) => row.key ?? [])), toArray(positions)];
+    const others = (await connection.query(text, values)).rows as Pick<Row, 'topic' | 'key'>[];
+    const names = new Set(others.map(({ topic, key }) => `${topic} ${key}`));
+    return rows.filter(({ topic, key }) => names.has(`${topic} ${key}`));
   }
 
   /** Whether {@link read} would find a row above a position. It does not pass the deleted rows below. */
@@ -155,20 +213,14 @@ export class OutboxTable {
     return (await connection.query(text, [position, toArray(skippedTopics)])).rows.length > 0;
   }
 
-  /**
-   * Matches the ids too, because `truncate … restart identity` gives the same positions to other rows.
-   *
-   * The statistics of an outbox are usually those of an almost empty table. The range and `is true` leave the planner
-   * one choice whatever it estimates: it scans that range of the index, and looks each row up in a hash table.
-   */
+  /** Whether all of these rows still wait to be sent. */
+  async hasAll(connection: Database, rows: readonly Row[]): Promise<boolean> {
+    const text = `select 1 from ${this.#name} where ${identifiedRows} having count(*) = ${rows.length}`;
+    return (await connection.query(text, identify(rows))).rows.length > 0;
+  }
+
   async delete(connection: Database, rows: readonly Row[]): Promise<void> {
-    const text = `delete from ${this.#name}
-      where not failed and position between $3::text::bigint and $4::text::bigint
-        and ((position, id) in (select * from unnest((select $1::text::bigint[]), (select $2::text::uuid[])))) is true`;
-    const sorted = rows.toSorted((one, other) => Number(BigInt(one.position) - BigInt(other.position)));
-    const positions = sorted.map((row) => row.position);
-    const range = [positions[0] ?? null, positions.at(-1) ?? null];
-    await connection.query(text, [toArray(positions), toArray(sorted.map((row) => row.id)), ...range]);
+    await connection.query(`delete from ${this.#name} where ${identifiedRows}`, identify(rows));
   }
 
   /** An error may quote the record. A database that is not in UTF-8 gets it in ASCII, because it refuses characters that it lacks. */
@@ -182,11 +234,11 @@ export class OutboxTable {
   }
 
   /**
-   * Returns the jobs to the relay that one with a client of 0.1.0 or 0.2.0 has set aside because it did not know their
+   * Returns the jobs to the relay that one with an older client has set aside because it did not know their
    * options. That happens during a deployment, while an old instance of the application has the lock.
    */
   async retryUnknownOptions(connection: Database): Promise<void> {
-    const rows = `failed and error ~ '^CLIENT_INVALID: add has no option (keepMs|key|keyConcurrency|priority);'`;
+    const rows = `failed and error ~ '^CLIENT_INVALID: add has no option (addId|keepId|keepMs|key|keyConcurrency|priority);'`;
     // A relay that never sets a row aside works without the UPDATE privilege.
     if ((await connection.query(`select 1 from ${this.#name} where ${rows} limit 1`, [])).rows.length === 0) return;
     await connection.query(`update ${this.#name} set failed = false, error = null where ${rows}`, []);

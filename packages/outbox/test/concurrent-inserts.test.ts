@@ -24,6 +24,22 @@ async function sendConcurrently(serializeInserts: boolean | undefined, error: Er
   return calls.flatMap((call) => (call.status === 'rejected' ? [call.reason] : []));
 }
 
+it("gives a client of pg the application's queries one at a time while they wait behind a row", async () => {
+  const seen: string[] = [];
+  let running = 0;
+  const client = {
+    connectionParameters: {},
+    async query(text: string) {
+      seen.push(`${text.split(' ')[0]} ${++running}`);
+      await Promise.resolve();
+      running--;
+    },
+  };
+  const send = () => createOutbox().send(client, 'orders', { value: 'a' });
+  await Promise.all([send(), client.query('select'), send(), client.query('commit'), client.query('begin')]);
+  expect(seen).toEqual(['insert 1', 'select 1', 'insert 1', 'commit 1', 'begin 1']);
+});
+
 // One test, because the warning is emitted once per process.
 it('names serializeInserts only if it is unset and a concurrent insert fails without an SQLSTATE', async () => {
   const warnings = spyOnWarnings();

@@ -5,7 +5,7 @@ import { hasPostgres } from '@streambus-testing/harness';
 import knex, { type Knex } from 'knex';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createOutbox, fromKnex, type Outbox } from '../src/index.ts';
-import { readTopic, untilRelayed, useServers } from './support/use-servers.ts';
+import { countPending, readTopic, untilRelayed, useServers } from './support/use-servers.ts';
 
 describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
   const servers = useServers();
@@ -25,6 +25,34 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
     await untilRelayed(servers.pool, 'knex? $1 :name');
     expect((await readTopic(servers.cluster, 'knex')).map(({ value }) => value)).toEqual(['? $1', 'second']);
     expect([await outbox.failed(fromKnex(db)), await outbox.retry(fromKnex(db), 'unknown')]).toEqual([[], false]);
+  });
+
+  it.each([
+    ['commit', 3],
+    ['rollback', 0],
+  ] as const)('gives the connection of Knex one query at a time, and all rows before its %s', async (end, count) => {
+    const db = knex({ client: 'pg', connection: servers.url });
+    onTestFinished(() => db.destroy());
+    const outbox = createOutbox({ table: end });
+    await outbox.install(servers.pool);
+    const trx = await db.transaction();
+    const connection = await trx.client.acquireConnection();
+    const original = connection.query.bind(connection);
+    const started = Promise.withResolvers<void>();
+    const concurrency: number[] = [];
+    let running = 0;
+    connection.query = (config: unknown, callback: (...results: unknown[]) => void) => {
+      concurrency.push(++running);
+      setImmediate(started.resolve);
+      original(config, (...results: unknown[]) => {
+        running--;
+        callback(...results);
+      });
+    };
+    const sent = Promise.all(['a', 'b', 'c'].map((value) => outbox.send(fromKnex(trx), end, { value })));
+    await started.promise;
+    await Promise.all([trx[end](), sent]);
+    expect([concurrency, await countPending(servers.pool, end)]).toEqual([[1, 1, 1, 1], count]);
   });
 
   it('sends each row in the trace that inserted it, and none in that which started the relay', async () => {

@@ -2,7 +2,7 @@ import { type AddOptions, ClientError, connect } from '@streambus/client';
 import { hasPostgres } from '@streambus-testing/harness';
 import { describe, expect, it, vi } from 'vitest';
 import { createOutbox } from '../src/index.ts';
-import { untilRelayed, useServers } from './support/use-servers.ts';
+import { inTransaction, untilRelayed, useServers } from './support/use-servers.ts';
 
 it.each([
   [{ partitions: 0 }, {}, /partitions of queue is 0/],
@@ -57,6 +57,52 @@ describe.skipIf(!hasPostgres())('the jobs of an outbox (needs PostgreSQL)', () =
     await using _worker = reports.work({ concurrency: 5 }, ({ data }) => started.push(data));
     expect(await reports.result('r29')).toBe(31);
     expect(started).toEqual([-1, ...numbers]);
+  });
+
+  it('name their add, so that a result is their own, and a repeated row does not run again', async () => {
+    const { pool, cluster } = servers;
+    const outbox = createOutbox({ table: 'named' });
+    await outbox.install(pool);
+    const queue = cluster.queue<number>('named', { keepMs: 60_000, key: 'acme' });
+    const started: number[] = [];
+    await using _worker = queue.work(({ data }) => started.push(data));
+    await using _relay = outbox.relay({ pool, cluster });
+    const wait = { waitForJobMs: 30_000 };
+    for (const version of [1, 2]) {
+      await outbox.add(pool, queue, version, { id: 'march' });
+      expect(await queue.result('march', wait)).toBe(version);
+    }
+    const addId = await inTransaction(pool, 'commit', async (transaction) => {
+      const id = await outbox.add(transaction, { name: 'named', keepMs: 60_000, key: 'acme' }, 3, { id: 'march' });
+      await transaction.query(`create table copied as select * from named where id = '${id}'`);
+      return id;
+    });
+    expect(await queue.result('march', { addId, ...wait })).toBe(3);
+    await pool.query(
+      'insert into named (id, topic, key, value, options) select id, topic, key, value, options from copied',
+    );
+    await queue.result(await outbox.add(pool, queue, 4), wait);
+    expect(started).toEqual([1, 2, 3, 4]);
+  });
+
+  it.each([{ maxBatchRows: 2 }, { maxBatchBytes: 150 }])('pass the backlog of another key with %j', async (limit) => {
+    const { pool } = servers;
+    const table = Object.keys(limit).join();
+    const outbox = createOutbox({ table });
+    await outbox.install(pool);
+    const bulk = Array.from({ length: 10 }, (_, index) => `bulk-${index}`);
+    for (const id of bulk) await outbox.add(pool, 'q', id, { id, key: 'ä\\"{,}' });
+    await outbox.add(pool, 'q', 'urgent', { id: 'urgent', key: 'b' });
+    await outbox.add(pool, 'q', 'replacement', { id: 'bulk-9', key: 'c', replace: true });
+    await outbox.add(pool, 'q', 'follower', { key: 'c' });
+    await outbox.send(pool, 't', { value: 'x', headers: { 'a\0': '' } });
+    const added: unknown[] = [];
+    const cluster = { send: vi.fn(), queue: () => ({ add: async (data: unknown) => added.push(data) }) };
+    await using _relay = outbox.relay({ pool, cluster, ...limit });
+    await untilRelayed(pool, table);
+    expect(added.indexOf('urgent')).toBeLessThan(added.indexOf('bulk-4'));
+    expect(added.filter((data) => data !== 'urgent')).toEqual([...bulk, 'replacement', 'follower']);
+    expect(added).toHaveLength(13);
   });
 
   it('are sent in order by the next relay, if an old client has refused their options', async () => {

@@ -53,6 +53,7 @@ describe.skipIf(!hasPostgres())('the statements of a relay (needs PostgreSQL)', 
       await planOf((database) => table.read(database, batchRows, 1e6, ['a', 'b'])),
       await planOf((database) => table.read(database, batchRows / 2, 1e6, [], batch.slice(0, batchRows / 2))),
       await planOf((database) => table.hasRowAfter(database, '5000', ['a', 'b'])),
+      await planOf((database) => table.hasAll(database, batch)),
       await planOf((database) => table.delete(database, batch.toReversed())),
     ];
     for (const node of plans.flat()) {
