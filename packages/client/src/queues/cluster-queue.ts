@@ -253,7 +253,7 @@ export class ClusterQueue implements QueueWithResults {
 
   /** Called for an add whose job does not exist yet, also by the outbox. Only a kept job has a result. */
   expectJob(add: AddOptions & DeferredAdd): void {
-    if (add.id === undefined) return;
+    if (add.id === undefined || add.id === add.addId) return;
     if (add.keepMs ?? this.keepMs) this.#dependencies.expected.expect(add.id, add);
     else this.#dependencies.expected.forget(add.id);
   }

@@ -95,7 +95,8 @@ const readRemove = define<Removal>('removeJobs', () =>
 );
 
 /**
- * Returns a page of a queue's jobs, the last added first. Its time does not grow with the queue.
+ * Returns a page of a queue's jobs, the last added first. Only the first call at a leader, which builds an index, takes
+ * longer in a large queue.
  *
  * @throws ClientError `CLIENT_INVALID`; `CLIENT_UNSUPPORTED` below metadata level 19
  */

@@ -211,7 +211,7 @@ export interface QueuedJob<Data = unknown, Progress = unknown> extends JobTimes 
   readonly progress?: Progress | undefined;
   /** The number of workers that have crashed while they had the job. Undefined if the broker does not report it. */
   readonly crashes?: number | undefined;
-  /** When a worker got the active job; from metadata level 19 on, also the last attempt of a finished one. */
+  /** When a worker got the active job; from metadata level 19 on, also the last attempt of a finished one with `keepMs`. */
   readonly startedAt?: Date | undefined;
   /** The worker that has the job, or has completed it: its client id, host and process id, as in `streambus (web-3:4711)`. */
   readonly worker?: string | undefined;

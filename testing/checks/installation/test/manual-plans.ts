@@ -7,9 +7,6 @@ const ofRepository = { skip: 'needs a clone; CI itself runs it' };
 const ofServer = { skip: 'needs systemd, or a machine with /etc/streambus' };
 const inInventory = { skip: 'clients/test/inventory.long.test.ts runs it' };
 const inFiveCommands = { skip: 'five-commands.long.test.ts runs it' };
-const withReports = client(
-  "const reports = cluster.queue('reports', { keepMs: 60_000 });\nreports.work(() => ({ url: '/' }));\nEXCERPT",
-);
 const ofInventory = { setUp: '', steps: { '': inInventory } };
 
 export const common: Readonly<Record<string, Treatment>> = {
@@ -46,6 +43,9 @@ const copied = 'until streambus mirror status; do sleep 0.2; done';
 const client = (code: string): string =>
   `import { connect } from '@streambus/client';\nconst cluster = connect('localhost:9092');\n${code}\nawait cluster.close();`;
 const mails = (code: string): string => client(`const mails = cluster.queue('mails');\n${code}`);
+const withReports = client(
+  "const reports = cluster.queue('reports', { keepMs: 60_000 });\nreports.work(() => ({ url: '/' }));\nEXCERPT",
+);
 const withMails = { within: mails('EXCERPT') };
 const testBroker = (code: string): string => `
   import { connect } from '@streambus/client';

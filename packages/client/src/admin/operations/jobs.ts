@@ -167,7 +167,7 @@ export async function getNamedJob(
       return jobs.map((each) => toJob(queue, led.partition, each));
     }),
   );
-  const jobs = found.flat().filter((each) => wanted === undefined || each.addId === wanted);
+  const jobs = found.flat().filter((each) => addId === undefined || (each.addId ?? each.id) === addId);
   const isUnfinished = ({ state }: StoredJob): boolean => state !== 'failed' && state !== 'completed';
   return jobs.find(isUnfinished) ?? jobs.sort((one, other) => other.addedMs - one.addedMs)[0];
 }

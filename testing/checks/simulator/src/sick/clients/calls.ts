@@ -1,10 +1,13 @@
 import {
   ClientError,
   type Cluster,
+  countJobs,
   dismissDeadLetters,
   type LiveTable,
   listDeadLetters,
+  listJobs,
   type QueueWithResults,
+  removeJobs,
   replayDeadLetters,
 } from '@streambus/client';
 import type { Admin, Consumer, Kafka, Producer, Transaction } from '@streambus/kafkajs';
@@ -118,6 +121,8 @@ const ofClient = {
     'queue.counts': (c) => c.queue.counts(),
     'queue.status': (c) => c.queue.status(),
     'queue.jobs': (c) => drain(c.queue.jobs('delayed')),
+    listJobs: (c) => listJobs(c.queue),
+    countJobs: (c) => countJobs(c.queue),
     'queue.failed': (c) => drain(c.queue.failed()),
   },
   schedules: {
@@ -130,6 +135,7 @@ const ofClient = {
     'queue.resume': (c) => c.cluster.queue('spare').resume(),
     'queue.setRateLimit': (c) => c.cluster.queue('spare').setRateLimit({ max: 10, perMs: 1000 }),
     'queue.retryFailed': (c) => c.cluster.queue('spare').retryFailed(),
+    removeJobs: (c) => removeJobs(c.cluster.queue('spare'), { state: 'waiting' }),
     'queue.clear': (c) => c.cluster.queue('spare').clear('waiting'),
   },
   'new-client': {
