@@ -10,6 +10,7 @@ import { type DueOrderFigures, measureDueOrder, measureIdleQueues } from '../src
 import type { Contender, WorkQueue } from '../src/queues/contender.ts';
 import { type Backlog, backlogs, measureFullQueue, measureOtherKeys } from '../src/queues/full-queue.ts';
 import { measureIdleWorkers } from '../src/queues/idle-workers.ts';
+import { measureAborts, measureKeyPages, pageJobs } from '../src/queues/job-control.ts';
 import {
   type Load,
   measureBacklog,
@@ -47,6 +48,7 @@ const { values } = parseArgs({
     jobs: { type: 'string' },
     backlogs: { type: 'string' },
     keys: { type: 'string', default: '1000' },
+    samples: { type: 'string' },
     'delay-ms': { type: 'string' },
     'fail-once': { type: 'boolean', default: false },
   },
@@ -63,6 +65,8 @@ const cells = readParts('cells', values.cells, [
   'backlog',
   'full',
   'fairness',
+  'key-page',
+  'abort',
   'scattered',
   'idle',
   'idle-workers',
@@ -248,6 +252,31 @@ async function printFairness(): Promise<void> {
   );
 }
 
+async function printKeyPages(): Promise<void> {
+  if (streamBus === undefined) return;
+  const pagePlan = { keys: readNumber('keys', values.keys), samples: readNumber('samples', values.samples ?? 200) };
+  const rows: (string | number)[][] = [];
+  for (const jobs of readNumbers('jobs', values.jobs ?? '100000,1000000')) {
+    const { p50Ms, p99Ms, firstMs } = await measureKeyPages(streamBus, { ...pagePlan, jobs });
+    rows.push([jobs.toLocaleString('en'), p50Ms, p99Ms, firstMs]);
+  }
+  printTable(
+    `A page of ${pageJobs} jobs of one key`,
+    ['jobs in the queue', 'p50, ms', 'p99, ms', 'first call, ms'],
+    rows,
+  );
+}
+
+async function printAborts(): Promise<void> {
+  if (streamBus === undefined) return;
+  const rows: (string | number)[][] = [];
+  for (const runningMs of [0, 1000]) {
+    const { p50Ms, maxMs } = await measureAborts(streamBus, runningMs, readNumber('samples', values.samples ?? 20));
+    rows.push([`${runningMs} ms`, p50Ms, maxMs]);
+  }
+  printTable('From cancel to the abort of the signal', ['the job has run for', 'p50, ms', 'worst, ms'], rows);
+}
+
 /** Runs plain jobs on a broker that has just started, in each round. */
 async function compareNewBrokers(): Promise<void> {
   const versions = otherVersion === undefined ? [undefined] : [undefined, otherVersion];
@@ -298,6 +327,8 @@ for (const cell of cells) {
   else if (cell === 'scattered') await compareDueOrders();
   else if (cell === 'full') await compareFullQueues();
   else if (cell === 'fairness') await printFairness();
+  else if (cell === 'key-page') await printKeyPages();
+  else if (cell === 'abort') await printAborts();
   else if (cell === 'idle-workers') await compareIdleWorkers();
   else if (cell === 'new-broker') await compareNewBrokers();
   else if (cell === 'idle') {

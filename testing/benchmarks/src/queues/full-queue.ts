@@ -25,7 +25,11 @@ export type Backlog = keyof typeof backlogs;
 const addsInFlight = 5000;
 let queues = 0;
 
-async function fill(queue: Queue<JobData>, jobs: number, optionsOf: (index: number) => AddOptions): Promise<void> {
+export async function fill(
+  queue: Queue<JobData>,
+  jobs: number,
+  optionsOf: (index: number) => AddOptions,
+): Promise<void> {
   for (let first = 0; first < jobs; first += addsInFlight) {
     const indexes = Array.from({ length: Math.min(addsInFlight, jobs - first) }, (_, index) => first + index);
     await Promise.all(indexes.map((index) => queue.add({ index, padding }, optionsOf(index))));
