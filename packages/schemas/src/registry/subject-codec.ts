@@ -363,7 +363,8 @@ async function checkMembership(ask: Ask, subject: string, target: string, id: nu
   if (owners.includes(target)) return true;
   // Records from before an alias into another context have the ids of their own context.
   if (contextPrefixOf(target) !== contextPrefixOf(subject)) return false;
-  if (owners.length > 0 && !owners.includes(subject))
+  // The subject may have become an alias since `target` was fetched.
+  if (owners.length > 0 && !owners.includes(subject) && (await findTarget(ask, subject)) === target)
     warnOnce(
       `fromSubject reads a record of ${subject} whose schema id ${id} belongs to ${owners[0]}; if it was copied from a cluster with other ids, its value is wrong`,
       'SB_SCHEMA_ID_FOREIGN',
