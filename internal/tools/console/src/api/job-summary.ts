@@ -1,5 +1,4 @@
-import { causeOf, jobOptionsIn, type StoredJob } from '@streambus/client/admin';
-import { jobHeaders } from '@streambus/kafka';
+import { causeOf, jobOptionsIn, keepsId, type StoredJob } from '@streambus/client/admin';
 import { contentOf } from '../records/content.ts';
 import type { JobSummary } from '../schemas/queues.ts';
 
@@ -14,7 +13,7 @@ export function toJobSummary(job: StoredJob, maxBytes: number): JobSummary {
     state: job.state,
     data: contentOf(job.value, maxBytes),
     ...jobOptionsIn(job.headers),
-    keepId: job.headers.some(({ key }) => key === jobHeaders.keepId),
+    keepId: keepsId(job.headers),
     maxAttempts: job.maxAttempts ?? null,
     attempts: job.attempts,
     crashes: job.crashes ?? null,

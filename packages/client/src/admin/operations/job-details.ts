@@ -24,6 +24,12 @@ export function jobOptionsIn(headers: readonly RecordHeader[]): ShownJobOptions 
   };
 }
 
+/** Whether a job was added with `keepId`. */
+export function keepsId(headers: readonly RecordHeader[]): boolean {
+  const value = headers.findLast(({ key }) => key === jobHeaders.keepId)?.value;
+  return value ? textOf(value) === 'true' : false;
+}
+
 /** The innermost cause of an error, which a worker appends to the stack. Null if it adds nothing to the message. */
 export function causeOf({ message, stack }: JobFailure): string | null {
   const cause = stack.split('\nCaused by: ').slice(1).at(-1);

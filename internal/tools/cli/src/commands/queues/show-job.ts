@@ -4,10 +4,11 @@ import {
   getJob,
   type JobFailure,
   jobOptionsIn,
+  keepsId,
   type ShownJobOptions,
   type StoredJob,
 } from '@streambus/client/admin';
-import { type allJobStates, jobHeaders } from '@streambus/kafka';
+import type { allJobStates } from '@streambus/kafka';
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
@@ -135,7 +136,7 @@ export function jobToJson(job: StoredJob): ShownJob {
     ...jobOptionsIn(job.headers),
     attempts: job.attempts,
     maxAttempts: job.maxAttempts ?? null,
-    keepId: job.headers.some(({ key }) => key === jobHeaders.keepId),
+    keepId: keepsId(job.headers),
     crashes: job.crashes ?? null,
     worker: job.worker ?? null,
     workerProcess: job.workerProcess ?? null,
