@@ -126,7 +126,11 @@ await misuse('@streambus/client', {
     countJobs: () => [own.queue('selected'), {}],
     removeJobs: () => [own.queue('selected'), { state: 'completed' }],
     listDeadLetters: { args: () => [own, 'failed', selection], complete: firstOf },
-    dismissDeadLetters: () => [own, 'failed', { source: 'tips', since: new Date(0) }],
+    dismissDeadLetters: async () => {
+      // The filter is called only for a dead letter without a receipt.
+      await own.send('failed', { value: 'tip', headers: origin });
+      return [own, 'failed', { source: 'tips', since: new Date(0) }];
+    },
     replayDeadLetters: () => [own, 'failed', { ...selection, to: 'replayed' }],
     'connect().ping': () => [],
     'connect().send': () => ['parcels', { ...record, headers: { source: 'web' } }],
