@@ -3,6 +3,7 @@ import { createMemoryShareStateStore } from '@streambus/coordinator/testing';
 import { createTopicMeters, shareFetchHandlers } from '@streambus/handlers';
 import {
   type Api,
+  allQueueActions,
   apis,
   apiVersionsRows,
   decodeRequest,
@@ -11,7 +12,6 @@ import {
   errorCode,
   errorCodes,
   manageQueue,
-  queueActions,
   type RequestOf,
   type ResponseInputOf,
   type ShareFetchResponseInput,
@@ -37,6 +37,7 @@ const newFields = new Set([
   'holds',
   'hasProgress',
   'hasJobFeatures',
+  'hasJobControl',
   'watches',
   'isIdle',
 ]);
@@ -84,6 +85,8 @@ export class Brokers {
   readonly requests: string[] = [];
   readonly groupSettings = { ...defaultGroupSettings.share, autoOffsetReset: 'earliest' };
   leader = 1;
+  /** Whether workers learn that they can watch for aborted jobs. */
+  offersWatch = true;
   /** The error of every heartbeat. */
   groupError = 0;
   /** The names of the processes that speak the protocol of 0.2.0. */
@@ -189,14 +192,15 @@ export class Brokers {
         : ((await handler?.handle(request as never, context as never)) ?? this.#canned(api));
     if (api === apis.shareFetch) this.#noteOwner(peer.name, leaderEpoch, response as ShareFetchResponseInput);
     await delay(this.#world.clock, 0);
-    const full = { throttleTimeMs: 0, errorCode: 0, ...response } as ResponseInputOf<Api>;
+    const hidden = this.offersWatch ? {} : { hasJobControl: false };
+    const full = { throttleTimeMs: 0, errorCode: 0, ...response, ...hidden } as ResponseInputOf<Api>;
     if (this.losesResponse()) peer.closed.abort();
     else peer.respond(encodeResponse(api, apiVersion, correlationId, inProtocol(full)));
   }
 
   async #manage(id: number, request: RequestOf<typeof manageQueue>): Promise<object> {
     const { execute, partition } = this.#world;
-    const [action = 'describe', state = 'waiting'] = [queueActions[request.action], storedJobStates[request.state]];
+    const [action = 'describe', state = 'waiting'] = [allQueueActions[request.action], storedJobStates[request.state]];
     const result =
       this.leader === id
         ? await execute(partition, action, state, { ...request, showsCompleted: true })

@@ -17,6 +17,8 @@ export async function simulate(seed: number, { hasFeatures = true, level = lates
   await using world = await createWorld(seed, configs, { level, jobCacheBytes: seed % 4 === 0 ? 4096 : 1 << 20 });
   const { clock, random } = world;
   const run = new FeatureRun(world, hasFeatures);
+  // Runs without features are compared across levels, and further requests would shift their random numbers.
+  run.brokers.offersWatch = hasFeatures;
   for (let count = pick(random, 1, 2, 3); count > 0; count--) run.spawn();
   const injectFaults = async (): Promise<void> => {
     for (let left = 8; left > 0 && run.isProducing; left--) {
