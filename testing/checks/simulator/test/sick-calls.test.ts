@@ -10,8 +10,10 @@ const exempt = {
   'is part of the steady load': ['queue.work'],
   'waits for the preferred leader, which may be the sick broker': ['admin.electLeaders'],
   'hashes the password on another thread, in real time': ['admin.setPassword'],
+  'is for the outbox, and sends the requests of queue.add': ['queue.openSequence'],
   'sends no request': [
     'cluster.queue',
+    'queue.expectJob',
     ...(['table.get', 'table.has', 'table.keys', 'table.values', 'table.entries', 'table.status'] as const),
     ...(['kafkajs.admin.on', 'kafkajs.producer.on', 'kafkajs.consumer.on'] as const),
     ...(['kafkajs.admin.logger', 'kafkajs.producer.logger', 'kafkajs.consumer.logger'] as const),
