@@ -1,3 +1,4 @@
+import { jobHeaders } from '@streambus/kafka';
 import type { Clock } from '@streambus/runtime';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { StoredJob } from '../admin/operations/jobs.ts';
@@ -22,7 +23,7 @@ function start() {
   const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
   const [expected, queue] = [new ExpectedJobs(clock), `reports-${queues++}`];
-  const result = (responses: StoredJob[], waitForJobMs = 5000) => {
+  const result = (responses: (StoredJob | undefined)[], waitForJobMs = 5000) => {
     const read = async () => (responses.length > 1 ? responses.shift() : responses[0]);
     return awaitEnd(clock, { queue, id: 'a', expected: expected.get('a'), read }, { waitForJobMs });
   };
@@ -48,6 +49,13 @@ it('never reports the job that an add replaces', async () => {
   const { expected, result } = start();
   expected.expect('a', { addId: '2', replace: true });
   await expect(result([job('1', 0), job('1', 0, 1010)])).rejects.toMatchObject({ code: 'JOB_NOT_FOUND' });
+});
+
+it('keeps waiting if a job with keepId is cancelled before the add arrives', async () => {
+  const { expected, result } = start();
+  const keeper = { ...job('1', 0), headers: [{ key: jobHeaders.keepId, value: Buffer.from('true') }] };
+  expected.expect('a', { addId: '2' });
+  expect(await result([keeper, undefined, job('2', 1100, 1110)])).toMatchObject({ addId: '2' });
 });
 
 it.each([

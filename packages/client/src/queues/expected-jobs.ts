@@ -55,14 +55,14 @@ export class ExpectedJobs {
 /**
  * How the job that has an id relates to a deferred add:
  *
- * - `own`: it is that add's job, or keeps the id, so that the add is dropped.
+ * - `own`: it is that add's job, or has ended and keeps the id, so that the add is dropped.
  * - `earlier`: it had ended before the add, or the add replaces it.
  * - `unknown`: it may have absorbed the add as a duplicate, be a later job, or come from a relay that sends no add ids.
  */
 export function classifyJob(job: StoredJob, expected: ExpectedJob): 'own' | 'earlier' | 'unknown' {
   const { addId, position, replace, sinceMs, earlierRef } = expected;
   if (position === undefined ? job.addId === addId : job.ref.startsWith(`${position}-`)) return 'own';
-  if (!replace && keepsId(job)) return 'own';
+  if (!replace && keepsId(job) && endOf(job) !== undefined) return 'own';
   const timeMs = replace ? job.addedMs : (endOf(job) ?? Number.POSITIVE_INFINITY);
   return job.ref === earlierRef || timeMs <= sinceMs ? 'earlier' : 'unknown';
 }
