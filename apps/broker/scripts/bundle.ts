@@ -14,6 +14,7 @@ import {
 import { minifySync } from 'rolldown/utils';
 import { dts } from 'rolldown-plugin-dts';
 import { build } from 'vite';
+import { typesFromSource } from '../../../packages/client/scripts/types-from-source.ts';
 import { type BundledChunk, collectNotices, noticesName } from '../../../scripts/third-party-notices.ts';
 import { removeSpaces } from './remove-spaces.ts';
 import { groupStartModules } from './start-chunks.ts';
@@ -214,22 +215,6 @@ async function bundleTypes(): Promise<readonly OutputChunk[]> {
     chunkFileNames: 'common.d.cts',
   });
   return output.filter((each) => each.type === 'chunk');
-}
-
-/** Otherwise the declarations would come from a package's `dist` if it has one, which may be outdated or half written. */
-function typesFromSource(): Plugin {
-  return {
-    name: 'types-from-source',
-    resolveId: {
-      order: 'pre',
-      filter: { id: /^@streambus\// },
-      async handler(name, importer) {
-        if (!importer?.endsWith('.d.ts')) return null;
-        const source = await this.resolve(name, importer.replace(/\.d\.ts$/, '.ts'));
-        return source && this.resolve(source.id, importer);
-      },
-    },
-  };
 }
 
 /** Rolldown takes what it cannot find for something that users have, and goes on. */

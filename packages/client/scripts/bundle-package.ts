@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { type OutputChunk, type Plugin, rolldown } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
 import { collectNotices, noticesName } from '../../../scripts/third-party-notices.ts';
+import { typesFromSource } from './types-from-source.ts';
 
 /** Packages that the application may install. */
 const optionalPackages = ['lz4-napi', 'snappy'];
@@ -141,7 +142,7 @@ async function bundleTypes(input: Record<string, string>): Promise<readonly Outp
     platform: 'node',
     external: (id) => !isAbsolute(id) && !/^\.|^@streambus\//.test(id),
     resolve: { conditionNames: ['@streambus/source'] },
-    plugins: [dts({ dtsOnly: true, generator: 'oxc', tsconfig: false })],
+    plugins: [typesFromSource(), dts({ dtsOnly: true, generator: 'oxc', tsconfig: false })],
   });
   const { output } = await bundle.generate({ format: 'es', entryFileNames: '[name].cts' });
   return output.filter((each) => each.type === 'chunk');
