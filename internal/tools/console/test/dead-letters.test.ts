@@ -63,6 +63,18 @@ it('shares its receipts with the client', async () => {
   expect(sent.flatMap(({ headers }) => Object.keys(headers))).toEqual([]);
 });
 
+it('finds a receipt among many', async () => {
+  const { cluster, topic, dismiss, states } = await fail('orders');
+  const receipts = `${topic}.replayed`;
+  const others = { value: JSON.stringify({ replayed: Array.from({ length: 8000 }, (_, offset) => `1-${offset}@5`) }) };
+  await createTopic(test.client, receipts, 1);
+  await cluster.sendAll(receipts, [others, others, others]);
+  expect(await states()).toEqual(['pending', 'pending', 'pending']);
+  await dismiss(1);
+  await cluster.sendAll(receipts, [others, others, others]);
+  for (const _ of ['scan', 'index']) expect(await states()).toEqual(['pending', 'dismissed', 'pending']);
+});
+
 it('sends nothing to a compacted or another topic, or for another record', async () => {
   const source = fresh('prices');
   await createTopic(test.client, source, 1, { 'cleanup.policy': 'compact' });

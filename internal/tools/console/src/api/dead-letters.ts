@@ -14,6 +14,7 @@ import type { ConsoleApp, ConsoleContext } from '../http/environment.ts';
 import { defineRoute, serve } from '../http/route.ts';
 import { findTopic } from '../operations/partitions.ts';
 import { produceRecord } from '../records/produce-record.ts';
+import { ReceiptIndex } from '../records/receipt-index.ts';
 import { type ReceiptPorts, Receipts } from '../records/receipts.ts';
 import { searchRecords } from '../records/search-records.ts';
 import {
@@ -51,7 +52,7 @@ export const deadLetterRoutes = {
 } as const;
 
 export function addDeadLetterRoutes(app: ConsoleApp, { clock, random, compression }: RecordPorts): void {
-  const ports = { clock, random, processor: createRecordProcessor(compression) };
+  const ports = { clock, random, processor: createRecordProcessor(compression), index: new ReceiptIndex() };
   // Two requests for one dead letter would both find it without a receipt.
   const busy = new Set<string>();
   const lock = (topic: string, { partition, offset }: DeadLetterPosition): Disposable => {

@@ -14,6 +14,7 @@ import {
   type TopicMetadata,
   valueAt,
 } from '@streambus/client/admin';
+import { batchPartitionLeaderEpoch } from '@streambus/kafka';
 import type { Random } from '@streambus/runtime';
 import { withTimeout } from '../cluster/cluster-client.ts';
 import { ConsoleError, failAs } from '../http/console-error.ts';
@@ -22,14 +23,16 @@ import { findTopic } from '../operations/partitions.ts';
 import type { DeadLetterPosition } from '../schemas/dead-letters.ts';
 import { type DecodeDependencies, visitRecords } from './decode-batches.ts';
 import { produceRecord } from './produce-record.ts';
-import { type ReadPartition, readBatches } from './read-batches.ts';
+import { type Batches, type ReadPartition, readBatches } from './read-batches.ts';
+import { blockBytes, type ReceiptIndex } from './receipt-index.ts';
 
 export interface ReceiptPorts extends DecodeDependencies {
   readonly random: Random;
+  readonly index: ReceiptIndex;
 }
 
 const timeoutMs = 30_000;
-const maxFetchBytes = 1024 * 1024;
+const maxFetchBytes = 4 * blockBytes;
 
 const toPosition = ({ partition, offset, timeMs }: DeadLetterPosition): LetterPosition => ({
   partition,
@@ -51,12 +54,13 @@ export class Receipts {
     this.#topic = receiptTopicOf(deadLetterTopic);
   }
 
-  /** Rejects unless it has read all receipts, because a missing one would pass for a pending dead letter. */
+  /** Rejects unless it has read all of their receipts, because a missing one would pass for a pending dead letter. */
   async read(letters: readonly DeadLetterPosition[]): Promise<readonly (Resolution | undefined)[]> {
     const positions = letters.map(toPosition);
+    const times = letters.map(({ timeMs }) => timeMs);
     const resolutions = new Resolutions(this.#topic, positions);
     const { partitions = [], id: topicId = '' } = (await this.#find('Read')) ?? {};
-    for (const partition of partitions) await this.#readPartition({ ...partition, topicId }, resolutions);
+    for (const partition of partitions) await this.#readPartition({ ...partition, topicId }, times, resolutions);
     return positions.map((position) => resolutions.of(position));
   }
 
@@ -90,24 +94,31 @@ export class Receipts {
     }).catch(failAs(`topic ${this.#topic}`, 'Create'));
   }
 
-  async #readPartition(partition: ReadPartition, resolutions: Resolutions): Promise<void> {
+  async #readPartition(partition: ReadPartition, times: readonly number[], resolutions: Resolutions): Promise<void> {
     const { cluster } = this.#context.var;
     const offsetAt = async (time: number) =>
       valueAt(await listOffsets(cluster, [partition], time), partitionName(partition));
-    const [start, to] = await Promise.all([offsetAt(logStart), offsetAt(logEnd)]);
-    for (let from = start; from < to; ) {
-      const batches = await readBatches(cluster, this.#ports.clock, partition, from, maxFetchBytes);
-      if (batches === undefined || batches.bytes.length === 0)
-        throw new ConsoleError(503, 'OFFSET_NOT_AVAILABLE', `cannot read offset ${from} of ${this.#topic}`);
-      from = await visitRecords(
-        this.#ports,
-        batches,
-        { partition: partition.partition, from, to },
-        ({ value, offset }) => {
-          resolutions.add(value, offset);
+    const [start, end] = await Promise.all([offsetAt(logStart), offsetAt(logEnd)]);
+    if (start >= end) return;
+    // Records that replace others, as after an unclean election, have a new epoch.
+    const epoch = batchPartitionLeaderEpoch((await this.#fetch(partition, end - 1, 1)).bytes);
+    const log = { id: `${partition.topicId} ${partitionName(partition)} ${epoch}`, from: start, to: end };
+    await this.#ports.index.lookUp(log, times, async ({ from: first, to }, visit) => {
+      for (let from = first; from < to; ) {
+        const batches = await this.#fetch(partition, from, maxFetchBytes);
+        const span = { partition: partition.partition, from, to };
+        from = await visitRecords(this.#ports, batches, span, ({ value, offset, size }) => {
+          const named = resolutions.add(value, offset);
+          visit?.({ offset, size, times: named });
           return false;
-        },
-      );
-    }
+        });
+      }
+    });
+  }
+
+  async #fetch(partition: ReadPartition, offset: number, maxBytes: number): Promise<Batches> {
+    const batches = await readBatches(this.#context.var.cluster, this.#ports.clock, partition, offset, maxBytes);
+    if (batches !== undefined && batches.bytes.length > 0) return batches;
+    throw new ConsoleError(503, 'OFFSET_NOT_AVAILABLE', `cannot read offset ${offset} of ${this.#topic}`);
   }
 }

@@ -44,6 +44,8 @@ export const maxReceiptLetters = 500;
 const maxReceiptBytes = 1024 * 1024;
 
 const nameOf = ({ partition, offset, timestamp }: LetterPosition): string => `${partition}-${offset}@${timestamp}`;
+const timestampOf = (name: unknown): number =>
+  typeof name === 'string' ? Number(name.slice(name.indexOf('@') + 1)) : Number.NaN;
 
 export function encodeReceipt(letters: readonly LetterPosition[], resolution: Resolution): string {
   return JSON.stringify({ replayed: letters.map(nameOf), ...(resolution === 'dismissed' && { dismissed: true }) });
@@ -65,12 +67,16 @@ export class Resolutions {
     return this.#byName.size === 0 ? undefined : this.#byName.get(nameOf(letter));
   }
 
-  /** @throws ClientError `CLIENT_SCHEMA` if the record is not a receipt */
-  add(value: Buffer | null, offset: number): void {
+  /**
+   * @returns the timestamps of all dead letters that the receipt names
+   * @throws ClientError `CLIENT_SCHEMA` if the record is not a receipt
+   */
+  add(value: Buffer | null, offset: number): readonly number[] {
     const [names, resolution] = this.#parse(value, offset);
     for (const name of names)
       if (this.#wanted?.has(name) !== false && this.#byName.get(name) !== 'replayed')
         this.#byName.set(name, resolution);
+    return names.map(timestampOf);
   }
 
   #parse(value: Buffer | null, offset: number): readonly [names: readonly unknown[], Resolution] {
