@@ -35,7 +35,8 @@ again. The command shows what it will do, and asks before it does it.
 A date without a zone is local time. In a share group, --by counts from the
 start offset. --from-file deletes the offsets that the file has as null.
 Finished records after the new offset are processed again, unless you add
---keep-finished.
+--keep-finished. A missing group is created only if you name its topics or
+partitions, or add --from-group.
 
 Examples:
   streambus groups reset billing --to-time 2h        read the last 2 hours again
@@ -126,7 +127,7 @@ async function reset(
   const what = `cannot reset ${JSON.stringify(name)}`;
   const connection = await readConnection(options, context);
   const transport = createTransport(connection, what);
-  const group = await requireIdle(transport, name, newGroupType(names, target), what);
+  const group = await requireIdle(transport, name, newGroupType(names, target, options), what);
   const planned = await planGroupReset(transport, group, names, target, options.keepFinished === true);
   if (group.absence !== undefined && names.length === 0)
     context.stderr.write(`streambus: the reset creates the group, because ${group.absence}\n`);
@@ -185,10 +186,14 @@ async function readTarget(group: string, options: ResetOptions, context: CliCont
   return toOffset ?? toTime ?? by ?? { kind: toBeginning === true ? 'beginning' : 'end' };
 }
 
-/** A group that does not exist is created by its first offsets, if arguments or a file name the partitions. */
-function newGroupType(names: readonly PartitionSelector[], target: ResetTarget): 'classic' | 'share' | undefined {
-  if (target.isShare) return 'share';
-  return names.length > 0 || target.kind === 'listed' ? 'classic' : undefined;
+/** A group that does not exist is created by its first offsets, but only on request, because its name may be a typo. */
+function newGroupType(
+  names: readonly PartitionSelector[],
+  target: ResetTarget,
+  { fromGroup }: ResetOptions,
+): 'classic' | 'share' | undefined {
+  if (fromGroup !== undefined) return target.isShare ? 'share' : 'classic';
+  return names.length > 0 ? 'classic' : undefined;
 }
 
 /**
