@@ -1,6 +1,6 @@
-import { writeFileSync } from 'node:fs';
+import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { useBroker } from '@streambus-testing/broker';
+import { runCommand, useBroker } from '@streambus-testing/broker';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { makeDirectory } from './cli-process.ts';
 
@@ -186,9 +186,11 @@ describe('schema ids of another cluster', () => {
     await target.run('topics create staged --config confluent.schema.validation.context.name=.staging');
     await target.run(['schemas', 'register', ':.staging:staged-value', join(directory.path, 'payments-value.proto')]);
     await target.run('produce staged --schema :.staging:staged-value', payment);
-    const lines = await save(target, 'staged', '--json');
+    const lines = await save(target, 'staged', '--json --schema-digests');
     expect(lines).toContain('"staged"');
     expect(await target.run('produce staged --from-json --strict', lines)).toEqual(silent);
+    for (const saved of [lines, await save(target, 'staged', '--json')])
+      expect(await target.run('produce unstaged --from-json --strict', saved)).toMatchObject(saying(1, 'schema id 1'));
   });
 
   describe('without a registry', () => {
@@ -197,6 +199,45 @@ describe('schema ids of another cluster', () => {
     it('are reported as unchecked', async () => {
       const ended = await bare.run('produce payments --from-json', await save(source, 'payments', '--json'));
       expect(ended).toMatchObject(saying(0, '[SB_IMPORT_SCHEMA_UNCHECKED]'));
+    });
+
+    it.each([false, true])('fail --strict (with --registry: %s)', async (isNamed) => {
+      const registry = isNamed ? ['--registry', `http://${bare.broker.bootstrap}`] : [];
+      const lines = await save(source, 'payments', '--json');
+      expect(await bare.run(['produce', 'payments', '--from-json', '--strict', ...registry], lines)).toMatchObject(
+        saying(1, 'cannot be checked'),
+      );
+    });
+  });
+
+  describe('with authentication and ACLs', () => {
+    const adminPasswordFile = fileWith('admin.txt', 'admin-secret');
+    chmodSync(adminPasswordFile, 0o600);
+    const secured = useBroker({ config: { adminUser: 'admin', adminPasswordFile } });
+    const as = (user: string, args: string, input = '') =>
+      runCommand(args.split(' '), {
+        input,
+        environment: {
+          STREAMBUS_BOOTSTRAP: secured.broker.bootstrap,
+          STREAMBUS_USER: user,
+          STREAMBUS_PASSWORD: `${user}-secret`,
+        },
+      });
+
+    it('are verified with Write on the topic and Read on the subject', async () => {
+      await as('admin', 'users add ann', 'ann-secret');
+      await as('admin', 'topics create copy');
+      await as('admin', `schemas register payments-value ${join(directory.path, 'payments-value.proto')}`);
+      await as('admin', 'acls add ann --allow write --topic copy');
+      const lines = await save(source, 'payments', '--json --schema-digests');
+      const [load, registry] = ['produce copy --from-json --strict', `--registry http://${secured.broker.bootstrap}`];
+      expect(await as('ann', load, lines)).toMatchObject(saying(1, registry));
+      expect(await as('ann', `${load} ${registry}`, lines)).toMatchObject(saying(1, 'grant Read'));
+      await as('admin', 'acls add ann --allow read --subject payments-value');
+      expect(await as('ann', `${load} ${registry}`, lines)).toEqual(silent);
+      expect(await as('ann', `${load} ${registry}`, await save(source, 'payments', '--json'))).toMatchObject(
+        saying(0, '[SB_IMPORT_SCHEMA_UNPROVED]'),
+      );
     });
   });
 });

@@ -9,13 +9,13 @@ import type { RecordOutput } from './consume-output.ts';
 export async function copyRecords(
   { source, decoder }: { readonly source: RecordSource; readonly decoder: RecordDecoder | undefined },
   output: RecordOutput,
-  { maxMessages = Number.POSITIVE_INFINITY, timeoutMs, exitOnEnd, filter }: ConsumeOptions,
+  { maxMessages = Number.POSITIVE_INFINITY, timeoutMs, exitOnEnd, filter, decode }: ConsumeOptions,
   context: CliContext,
   onWritten: (records: number, bytes: number) => void,
 ): Promise<void> {
   let left = maxMessages;
   if (filter?.advice !== undefined) warn(context, `--filter: ${filter.advice}`, 'SB_AMBIGUOUS_FILTER');
-  let mayNeedDecoding = filter !== undefined && decoder === undefined;
+  let mayNeedDecoding = filter !== undefined && decode !== true;
   while (left > 0) {
     const next = source.next();
     const records = await (timeoutMs === undefined ? next : within(next, timeoutMs, context));

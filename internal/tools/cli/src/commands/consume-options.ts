@@ -28,6 +28,7 @@ export interface ConsumeOptions extends TextOptions, TopicOption, ConnectionOpti
   readonly filter?: RecordFilter;
   readonly format?: (record: ConsumedRecord) => Buffer;
   readonly decode?: true;
+  readonly schemaDigests?: true;
   readonly registry?: string;
 }
 
@@ -74,6 +75,7 @@ export function readStart({ fromBeginning, offset, since, last, group, partition
 
 export function createWriter(options: ConsumeOptions): (record: ConsumedRecord) => Buffer {
   const { format, json, jsonValues } = options;
+  if (options.schemaDigests && !json && !jsonValues) throw new CliError('CLI_USAGE', '--schema-digests needs --json');
   const [whole, other] = [
     format !== undefined && '--format',
     json === true && '--json',

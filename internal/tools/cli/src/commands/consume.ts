@@ -110,6 +110,12 @@ export function define(command: Command, context: CliContext): void {
     )
     .option('--format <TEXT>', "print each record in kcat's notation, such as '%k %o %v\\n'", formatOption)
     .option('--decode', 'print keys and values that have a schema as JSON')
+    .addOption(
+      new Option(
+        '--schema-digests',
+        'with --json: identify the schema of each record, so that an import can verify its id',
+      ).conflicts('decode'),
+    )
     .option('--registry <URL>', 'the schema registry (default: that of the brokers)')
     .option('--json-values', 'like --json, with values that are JSON as JSON instead of text')
     .option('--json', 'print each record as a line of JSON');
@@ -163,7 +169,7 @@ async function printRecords(
     // Connecting may take long, and can be cancelled at any time because nothing has been read yet.
     const opening = openSource(topics, { ...options, from, onProblem }, connection, context, stop.signal);
     source = await Promise.race([opening, rejectionOf(stop.signal)]);
-    if (options.decode === true) decoder = await openDecoder(options.registry, connection, context);
+    if (options.decode || options.schemaDigests) decoder = await openDecoder(options, connection, context);
     if (isWaiting(options, from, context)) context.stderr.write(waitingHint);
     if (isSavingDecoded(options, context)) advise(context, decodedHint, 'SB_EXPORT_DECODED');
     const output = createRecordOutput(context.stdout, write, stop.signal);
@@ -191,12 +197,14 @@ function rejectInterrupted(options: ConsumeOptions, signal: AbortSignal, printed
 }
 
 async function openDecoder(
-  registry: string | undefined,
+  { registry, decode }: ConsumeOptions,
   connection: ClientConnection,
   context: CliContext,
 ): Promise<RecordDecoder> {
-  const { createRecordDecoder } = await import('../client/schemas/decode-records.ts');
-  return createRecordDecoder(registry, connection, (text, code) => advise(context, text, code));
+  const create = decode
+    ? (await import('../client/schemas/decode-records.ts')).createRecordDecoder
+    : (await import('../client/schemas/schema-digests.ts')).createDigestAdder;
+  return create(registry, connection, (text, code) => advise(context, text, code));
 }
 
 const waitingHint = 'waiting for new records; --from-beginning shows those that are there, and Ctrl-C ends\n';

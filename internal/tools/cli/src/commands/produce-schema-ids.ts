@@ -3,13 +3,16 @@ import { nodeClock } from '@streambus/runtime/node';
 import { CliError } from '../base/errors.ts';
 import type { ClientConnection } from '../client/client-connection.ts';
 import { openClient } from '../client/open-cluster.ts';
-import { IdChecker, type IdProblem, type IdSample, IdSampler } from '../client/schemas/imported-ids.ts';
+import { IdChecker, type IdProblem, type IdSample, IdSampler, maxLikelyId } from '../client/schemas/imported-ids.ts';
 import { RefusedRequest, type RegistryClient } from '../client/schemas/registry-client.ts';
+import { readContext } from '../client/schemas/topic-context.ts';
 import type { OnWarning } from '../output/warning.ts';
 import type { RecordContent } from '../records/record.ts';
 
 export const schemaOptions = { key: '--key-schema', value: '--schema' } as const;
 const readTimeoutMs = 5000;
+/** After this many originals, a topic's further ids count as those of the target cluster too. */
+const maxOriginals = 20;
 
 export interface IdReviewOptions {
   readonly topic: string;
@@ -27,8 +30,9 @@ export class IdReview {
   readonly #options: IdReviewOptions;
   readonly #samplers: readonly IdSampler[];
   readonly #reported = new Set<IdSample['part']>();
-  /** Whether each topic of the export is in the target cluster. */
-  readonly #isLocal = new Map<string, boolean>();
+  /** How many originals of each topic were found in the target cluster. False once one is missing. */
+  readonly #originals = new Map<string, number | false>();
+  #isUncheckedReported = false;
   #checker: IdChecker | undefined;
   /** Why the registry is not asked again: each request could take a whole timeout. */
   #outage: string | undefined;
@@ -53,63 +57,93 @@ export class IdReview {
    */
   async report(registry: RegistryClient | undefined, context: string | undefined): Promise<void> {
     for (const sample of this.#samplers.flatMap((sampler) => sampler.takeSamples())) {
-      const { part, frame, isLikely } = sample;
       const problem = await this.#check(registry, context, sample);
-      if (problem === undefined || (typeof problem === 'string' && !isLikely)) continue;
-      if (await this.#comesFromTarget(sample)) continue;
-      if (typeof problem === 'string') {
-        this.#reportUnchecked(`${problem}; name the registry with --registry`);
-        continue;
-      }
-      const text = `in this cluster, the schema id ${frame.id} of a ${part} ${problem.text}; export with --decode and import with ${schemaOptions[part]} SUBJECT, or add --as-is`;
-      if (problem.kind === 'misread') throw new CliError('CLI_FAILED', text);
-      if (problem.kind === 'ambiguous') {
-        this.#options.onNotice(`warning: ${text}`, 'SB_IMPORT_SCHEMA_UNCHECKED');
-        continue;
-      }
-      if (!this.#reported.has(part)) this.#options.onProblem(text, 'SB_IMPORT_SCHEMA_ID');
-      this.#reported.add(part);
+      if (problem === undefined) continue;
+      const isUnknown = typeof problem === 'string';
+      if (isUnknown && !sample.isLikely && Number(sample.frame.id) >= maxLikelyId) continue;
+      // A digest outweighs an original, which may itself have been imported.
+      if ((isUnknown || sample.digest === undefined) && (await this.#comesFromTarget(sample, context))) continue;
+      if (!isUnknown) this.#reportProblem(sample, problem);
+      else if (sample.isLikely) this.#reportUnchecked(problem);
+      else this.#reportUnproved(describeUnchecked(problem));
     }
   }
 
   finish(): void {
-    if (this.#samplers.some(({ isIncomplete }) => isIncomplete)) this.#reportUnchecked('there are too many');
+    const isLocal = this.#originals.size > 0 && [...this.#originals.values()].every(Boolean);
+    if (!isLocal && this.#samplers.some(({ isIncomplete }) => isIncomplete))
+      this.#reportUnchecked('there are too many; export with --schema-digests');
+  }
+
+  #reportProblem({ part, frame }: IdSample, { kind, text }: IdProblem): void {
+    const remedy =
+      kind === 'unproved'
+        ? '"consume --json --schema-digests"'
+        : `--decode and import with ${schemaOptions[part]} SUBJECT`;
+    const message = `in this cluster, the schema id ${frame.id} of a ${part} ${text}; export with ${remedy}, or add --as-is`;
+    if (kind === 'misread') throw new CliError('CLI_FAILED', message);
+    if (kind === 'unproved') this.#reportUnproved(message);
+    else if (!this.#reported.has(part)) {
+      this.#reported.add(part);
+      this.#options.onProblem(message, 'SB_IMPORT_SCHEMA_ID');
+    }
   }
 
   #reportUnchecked(reason: string): void {
-    const text = `warning: schema ids may have another meaning in this cluster, and are not checked: ${reason}`;
-    this.#options.onNotice(text, 'SB_IMPORT_SCHEMA_UNCHECKED');
+    if (!this.#isUncheckedReported) this.#options.onProblem(describeUnchecked(reason), 'SB_IMPORT_SCHEMA_UNCHECKED');
+    this.#isUncheckedReported = true;
   }
 
-  /** @returns a string that says why, if the id cannot be checked */
+  /** This passes `--strict`, which has to keep accepting correct exports without digests, and other binary data. */
+  #reportUnproved(text: string): void {
+    this.#options.onNotice(`warning: ${text}`, 'SB_IMPORT_SCHEMA_UNPROVED');
+  }
+
+  /** @returns a string with the cause and its remedy, if the id cannot be checked */
   async #check(
     registry: RegistryClient | undefined,
     context: string | undefined,
     sample: IdSample,
   ): Promise<IdProblem | string | undefined> {
-    if (registry === undefined) return 'the brokers have no registry';
+    if (registry === undefined) return 'the brokers have no registry; name one with --registry';
     this.#checker ??= new IdChecker(this.#options.topic, context);
     try {
       return this.#outage ?? (await this.#checker.check(registry, sample));
     } catch (thrown) {
       rethrowProgrammingError(thrown);
-      const { message } = toError(thrown);
+      const message = `${toError(thrown).message}; ${remedyFor(thrown, registry)}`;
       if (thrown instanceof RefusedRequest ? /^(?:401|5)/.test(String(thrown.code)) : thrown instanceof CliError)
         this.#outage = message;
       return message;
     }
   }
 
-  /** A copy within one cluster keeps the meaning of every id. An export does not name its cluster, but its original shows it. */
-  async #comesFromTarget(sample: IdSample): Promise<boolean> {
+  /** A copy within one cluster and context keeps the meaning of every id. The original record shows the cluster. */
+  async #comesFromTarget(sample: IdSample, context: string | undefined): Promise<boolean> {
     const source = sample.record.origin?.topic;
     // The target topic may have the record from an earlier import.
     if (source === undefined || source === this.#options.topic) return false;
+    const count = this.#originals.get(source) ?? 0;
+    if (count === false || count >= maxOriginals) return count !== false;
+    const { connection } = this.#options;
     const isLocal =
-      this.#isLocal.get(source) ?? (await hasOriginal(this.#options.connection, sample).catch(fallbackTo(false)));
-    this.#isLocal.set(source, isLocal);
+      (await hasOriginal(connection, sample).catch(fallbackTo(false))) &&
+      (await readContext(connection, source)) === context;
+    this.#originals.set(source, isLocal && count + 1);
     return isLocal;
   }
+}
+
+function describeUnchecked(reason: string): string {
+  return `schema ids may have another meaning in this cluster, and cannot be checked: ${reason}, or add --as-is`;
+}
+
+function remedyFor(failure: unknown, registry: RegistryClient): string {
+  const status = failure instanceof RefusedRequest ? String(failure.code).slice(0, 3) : undefined;
+  if (status === '403') return 'grant Read on the subject';
+  if (status === '401' && !registry.hasCredentials)
+    return `send the password without TLS with --registry ${registry.url}`;
+  return 'check --registry';
 }
 
 async function hasOriginal(connection: ClientConnection, { record, part }: IdSample): Promise<boolean> {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { formatExactly, isJsonObject, toError } from '@streambus/runtime';
 import { didYouMean } from '@streambus/settings';
-import type { ConsumedRecord, RecordContent, RecordHeader, RecordOrigin } from './record.ts';
+import type { ConsumedRecord, RecordContent, RecordHeader, RecordOrigin, SchemaDigests } from './record.ts';
 
 /**
  * A whole record in one line of JSON, from which {@link parseJsonLine} restores the record. Bytes that are not valid
@@ -26,12 +26,13 @@ export function formatParsedLine(record: ConsumedRecord): Buffer {
 }
 
 function formatLine(record: ConsumedRecord, value: string, further = ''): Buffer {
-  const { topic, partition, offset, timestamp, key } = record;
+  const { topic, partition, offset, timestamp, key, schemaDigests } = record;
   const headers = record.headers.map(([name, of]) => ({ key: toJsonText(name), value: toJsonText(of) }));
   // 64-bit numbers are inserted as text, because a JavaScript number would round them.
   const numbers = `"partition":${partition},"offset":${offset},"timestamp":${timestamp}`;
   const texts = `"key":${JSON.stringify(toJsonText(key))},"value":${value}`;
-  const rest = `"headers":${JSON.stringify(headers)}${further}`;
+  const digests = schemaDigests === undefined ? '' : `,"schemaDigests":${JSON.stringify(schemaDigests)}`;
+  const rest = `"headers":${JSON.stringify(headers)}${further}${digests}`;
   return Buffer.from(`{"topic":${JSON.stringify(topic)},${numbers},${texts},${rest}}\n`);
 }
 
@@ -63,7 +64,8 @@ const ignored = ['topic', 'offset'];
 /** @throws Error whose message the caller appends to the name of the line */
 export function parseJsonLine(line: Buffer): RecordContent {
   const parsed = parseObject(line);
-  const { valueText, ...fields } = 'payload' in parsed && !('value' in parsed) ? fromKcat(parsed) : parsed;
+  const { valueText, schemaDigests, ...fields } =
+    'payload' in parsed && !('value' in parsed) ? fromKcat(parsed) : parsed;
   const unknown = Object.keys(fields).find((name) => !written.includes(name) && !ignored.includes(name));
   if (unknown !== undefined) {
     const suggestion = didYouMean(unknown, written);
@@ -80,6 +82,7 @@ export function parseJsonLine(line: Buffer): RecordContent {
     ...(partition === undefined ? {} : { partition: toPartition(partition) }),
     ...(timestamp === undefined ? {} : { timestamp: toTimestamp(timestamp) }),
     ...(('topic' in fields || 'offset' in fields) && { origin: toOrigin(fields) }),
+    ...(schemaDigests !== undefined && schemaDigests !== null && { schemaDigests: toDigests(schemaDigests) }),
   };
 }
 
@@ -91,6 +94,13 @@ function toOrigin({ topic, partition, offset }: Fields): RecordOrigin {
     partition: typeof partition === 'number' ? partition : undefined,
     offset: typeof offset === 'number' || typeof offset === 'bigint' ? offset : undefined,
   };
+}
+
+function toDigests(value: unknown): SchemaDigests {
+  const isDigest = ([part, digest]: [string, unknown]): boolean =>
+    (part === 'key' || part === 'value') && typeof digest === 'string' && /^[0-9a-f]{32}$/.test(digest);
+  if (isJsonObject(value) && Object.entries(value).every(isDigest)) return value;
+  throw new Error(`has ${show(value)} as its schemaDigests; allowed: what "consume --schema-digests" writes`);
 }
 
 /** Renames the fields of `kcat -J`, whose headers are one array of alternating names and values. */

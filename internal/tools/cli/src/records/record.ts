@@ -15,6 +15,13 @@ export interface RecordContent {
   readonly partition?: number;
   /** Where an exported record was read. */
   readonly origin?: RecordOrigin;
+  /** What the schema ids of an exported record meant in its cluster. */
+  readonly schemaDigests?: SchemaDigests;
+}
+
+export interface SchemaDigests {
+  readonly key?: string | undefined;
+  readonly value?: string | undefined;
 }
 
 export interface RecordOrigin {

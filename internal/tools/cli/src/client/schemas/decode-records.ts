@@ -1,5 +1,4 @@
-import { describeConfig } from '@streambus/client/admin';
-import { fallbackTo, toError } from '@streambus/runtime';
+import { toError } from '@streambus/runtime';
 import { formatRecord, openFrame, readFrame, type Schema, SchemaError, type SchemaId } from '@streambus/schemas';
 import { readRegistered } from '@streambus/schemas/registry';
 import { CliError } from '../../base/errors.ts';
@@ -7,11 +6,10 @@ import type { OnWarning } from '../../output/warning.ts';
 import type { ConsumedRecord } from '../../records/record.ts';
 import { schemaHeaderOf } from '../../records/schema-header.ts';
 import type { ClientConnection } from '../client-connection.ts';
-import { createTransport } from '../transport.ts';
 import { openRegistry } from './open-registry.ts';
 import { RefusedRequest, type RegistryClient, schemaPath } from './registry-client.ts';
 import { withShortFloats } from './short-floats.ts';
-import { contextSetting, toContextPrefix } from './topic-context.ts';
+import { readContext } from './topic-context.ts';
 
 /** Shows records by their schemas. */
 export interface RecordDecoder {
@@ -21,7 +19,7 @@ export interface RecordDecoder {
 }
 
 /** Arbitrary bytes can look like a schema id, so a topic without schemas may appear to have many. */
-const maxSchemas = 1000;
+export const maxSchemas = 1000;
 const maxNotices = 10;
 
 /** @param notice - says why a key or a value stays as it is */
@@ -77,24 +75,6 @@ export function createRecordDecoder(
 
 interface SchemaProblem {
   readonly problem: string;
-}
-
-/** The context of the schema ids in a topic's records, such as `:.staging:`. Undefined if the topic names none. */
-async function readContext(
-  connection: ClientConnection,
-  topic: string,
-  notice: OnWarning,
-): Promise<string | undefined> {
-  const transport = createTransport(connection, `cannot read the settings of ${topic}`);
-  const entries = await describeConfig(transport, 'topic', topic, { keys: [contextSetting] }).catch(
-    fallbackTo(undefined),
-  );
-  if (entries === undefined)
-    notice(
-      `the settings of ${topic} cannot be read, so schema ids are those of the default context`,
-      'SB_DEFAULT_SCHEMA_CONTEXT',
-    );
-  return toContextPrefix(entries?.find((entry) => entry.name === contextSetting)?.value);
 }
 
 async function findSchema(registry: RegistryClient, id: SchemaId, context?: string): Promise<Schema | SchemaProblem> {

@@ -5,8 +5,6 @@ const owners = [['pay-value'], ['users-value'], ['pay-int'], []];
 const proto = (fields: string) => ({ schemaType: 'PROTOBUF', schema: `syntax = "proto3"; message M { ${fields} }` });
 const responses = new Map<string, unknown>([
   ['/subjects/grown-value/versions/latest', {}],
-  ['/subjects/grown-value/versions', [2]],
-  ['/subjects/grown-value/versions/2', proto('int32 a = 1; enum E { NONE = 0; ONE = 1; } E b = 2;')],
   ['/schemas/ids/5', proto('int32 a = 1;')],
   ['/schemas/ids/5/subjects', ['grown-value']],
   ['/subjects/pay-value/versions/latest', {}],
@@ -20,12 +18,12 @@ const find = async <T>(path: string): Promise<T> => responses.get(path.replace(/
 const registry = { find, ask: <T>(_: string, path: string) => find<T>(path) };
 
 it.each([
-  ['an id of its subject', 'pay', '000000000102', 'accepted'],
-  ['an id behind an alias', 'alias', '000000000102', 'accepted'],
-  ['an id of TopicRecordNameStrategy', 'pay', '000000000302', 'accepted'],
+  ['an id of its subject', 'pay', '000000000102', 'unproved'],
+  ['an id behind an alias', 'alias', '000000000102', 'unproved'],
+  ['an id of TopicRecordNameStrategy', 'pay', '000000000302', 'unproved'],
   ['a 64-bit integer', 'counts', '0000000002010203', 'accepted'],
-  ['an older version', 'grown', '0000000005000801', 'accepted'],
-  ['a field of another version', 'grown', '00000000050008011001', 'ambiguous'],
+  ['an older version', 'grown', '0000000005000801', 'unproved'],
+  ['a field of another version', 'grown', '00000000050008011001', 'unproved'],
   ['a GUID', 'pay', '01'.repeat(18), 'accepted'],
   ['an id of another subject', 'pay', '000000000202', 'misread'],
   ['an id of a hidden subject', 'pay', '000000000402', 'misread'],
