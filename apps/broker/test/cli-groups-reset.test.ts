@@ -1,7 +1,9 @@
+import { connect } from '@streambus/client';
 import { useBroker } from '@streambus-testing/broker';
 import { expect, it } from 'vitest';
 
-const { run } = useBroker();
+const test = useBroker();
+const { run } = test;
 
 it('creates a missing group from a file only on request', async () => {
   await run('topics create orders');
@@ -13,4 +15,19 @@ it('creates a missing group from a file only on request', async () => {
     { group: 'audit' },
     { group: 'billing' },
   ]);
+});
+
+it('says that the group of a queue has no offsets', async () => {
+  await run('queues create mails');
+  await using cluster = connect(test.broker.bootstrap);
+  const mails = cluster.queue('mails');
+  await mails.add({});
+  const started = Promise.withResolvers<void>();
+  const worker = mails.work(() => started.resolve());
+  await started.promise;
+  await worker.close();
+  expect(await run('groups reset mails --to-beginning --yes')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('is a job queue'),
+  });
 });

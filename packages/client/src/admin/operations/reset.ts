@@ -272,7 +272,7 @@ async function refuseQueue(
   { group, type }: GroupRef,
   selected: readonly LedPartition[],
 ): Promise<void> {
-  if (type !== 'share' || !selected.some(({ topic }) => topic === group)) return;
+  if (type !== 'share' || (selected.length > 0 && !selected.some(({ topic }) => topic === group))) return;
   if ((await readMetadata(transport, [group])).topics.get(group)?.isQueue)
     throw invalid(`${group} is a job queue, whose group has no offsets; retry or remove its jobs instead`);
 }

@@ -46,11 +46,11 @@ export async function planGroupReset(
   const progress = (values.get(group.group) ?? []).filter(({ committedOffset }) => committedOffset !== null);
   const selected = await selectPartitions(transport, progress, names, target);
   const { deletions, problems } = await planUncommitted(transport, group, progress, names, target);
+  const plan = await planReset(transport, group, progress, selected, target, keepFinished).catch(explainPlanError);
   if (selected.length === 0 && deletions.length === 0) {
     const reason = target.kind === 'listed' ? `${target.source} has none of them` : 'it has read no topic that exists';
     throw new CliError('CLI_FAILED', `${what}: ${reason}; name other partitions`);
   }
-  const plan = await planReset(transport, group, progress, selected, target, keepFinished).catch(explainPlanError);
   const expired = plan.partitions.filter(
     (each) => target.kind === 'listed' && target.offsets.get(partitionName(each)) !== each.to,
   );
