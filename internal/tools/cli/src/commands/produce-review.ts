@@ -1,4 +1,4 @@
-import { describeConfig } from '@streambus/client/admin';
+import { describeConfig, readMetadata } from '@streambus/client/admin';
 import { fallbackTo } from '@streambus/runtime';
 import { readFrame } from '@streambus/schemas';
 import { openRegistry } from '../client/schemas/open-registry.ts';
@@ -16,11 +16,12 @@ type Part = 'key' | 'value';
 export interface ImportReviewOptions extends IdReviewOptions {
   readonly registry: string | undefined;
   readonly nowMs: number;
+  readonly isQueue: () => boolean;
   /** Returns the number of the topic's partitions. Undefined if the user has chosen one. */
   readonly countPartitions: (() => number) | undefined;
 }
 
-/** Finds out whether exported records would not arrive as they were: expired, with another schema or none, or misplaced. */
+/** Finds out whether exported records would not arrive as they were: expired, with another schema or none, misplaced, or as new jobs. */
 export interface ImportReview {
   /** @returns whether {@link report} has anything new to look at */
   add(record: RecordContent): boolean;
@@ -49,21 +50,41 @@ export function createImportReview(options: ImportReviewOptions): ImportReview {
   const mayExpire = (): boolean => !isExpiryReported && nowMs - oldestMs > (retention?.ms ?? 0);
   const ids = new IdReview(options);
   const placement = new KeyPlacement();
+  const sources = new Set<string>();
+  const newSources: string[] = [];
+  let areJobsReported = false;
   return {
     add(record) {
       ids.add(record);
       placement.add(record);
       const { timestamp = -1n, origin } = record;
       if (timestamp >= 0n) oldestMs = Math.min(oldestMs, Number(timestamp));
+      if (
+        origin?.topic !== undefined &&
+        origin.offset !== undefined &&
+        !sources.has(origin.topic) &&
+        sources.size < maxSamples
+      ) {
+        sources.add(origin.topic);
+        newSources.push(origin.topic);
+      }
       for (const part of origin?.topic === undefined ? [] : plainParts) {
         const kind = `${part} ${origin?.topic} ${schemaHeaderOf(record, part) === undefined}`;
         if (sampled.has(kind) || sampled.size >= maxSamples || !isJson(record[part])) continue;
         sampled.add(kind);
         samples.push([part, record]);
       }
-      return samples.length > 0 || ids.hasSamples || mayExpire();
+      return samples.length > 0 || newSources.length > 0 || ids.hasSamples || mayExpire();
     },
     async report() {
+      const unchecked = newSources.splice(0);
+      if (unchecked.length > 0 && !areJobsReported && (await mayReviveJobs(options, unchecked))) {
+        areJobsReported = true;
+        onProblem(
+          `${topic} is a job queue, and an export has no job states, so completed, cancelled and removed jobs would run again; copy only unfinished jobs with "streambus restore --topic QUEUE --jobs", or add --as-is`,
+          'SB_IMPORT_JOBS',
+        );
+      }
       if (mayExpire()) retention ??= retentionOf(await readOnce());
       if (mayExpire()) {
         isExpiryReported = true;
@@ -96,6 +117,17 @@ export function createImportReview(options: ImportReviewOptions): ImportReview {
       );
     },
   };
+}
+
+/** A source that this cluster does not know may be a queue of another. */
+async function mayReviveJobs(
+  { isQueue, connection }: ImportReviewOptions,
+  sources: readonly string[],
+): Promise<boolean> {
+  if (!isQueue()) return false;
+  const transport = createTransport(connection, 'cannot describe the exported topics');
+  const known = await readMetadata(transport, sources).catch(fallbackTo(undefined));
+  return sources.map((name) => known?.topics.get(name)).some((source) => source === undefined || source.isQueue);
 }
 
 async function reportIds(ids: IdReview, options: ImportReviewOptions, settings: Settings): Promise<void> {

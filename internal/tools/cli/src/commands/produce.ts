@@ -188,7 +188,8 @@ async function produce(
   let progress = createProgress(context, 'sent', false);
   try {
     const countPartitions = (): number => cluster.view.topic(topic)?.partitions.length ?? 0;
-    const review = await openReview(topic, countPartitions, reading, connection, context);
+    const isQueue = (): boolean => cluster.view.topic(topic)?.isQueue === true;
+    const review = await openReview(topic, countPartitions, isQueue, reading, connection, context);
     const run = { inputs, options: reading, review, context, stop };
     const { orders, lastPartition } = await checkFiles(run);
     progress = createProgress(context, 'sent', !isTyped(files, context));
@@ -235,6 +236,7 @@ async function openInputs(files: readonly string[], context: CliContext): Promis
 async function openReview(
   topic: string,
   countPartitions: () => number,
+  isQueue: () => boolean,
   options: ReadOptions & EncodingOptions,
   connection: ClientConnection,
   context: CliContext,
@@ -249,6 +251,7 @@ async function openReview(
     plainParts: (['key', 'value'] as const).filter((part) => (part === 'key' ? keySchema : schema) === undefined),
     nowMs: context.clock.wallTimeMs(),
     countPartitions: options.partition === undefined ? countPartitions : undefined,
+    isQueue,
     onNotice: createWarner(context),
     onProblem: (problem, code) => reportProblem({ options, context }, problem, code),
   });
