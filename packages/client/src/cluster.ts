@@ -123,7 +123,7 @@ export function createCluster(
   links.set(admin, link);
   return {
     admin,
-    send: sender.send.bind(sender),
+    send: sender.bindSend(),
     sendAll: sender.sendAll.bind(sender),
     // Queues are untyped internally. A schema guarantees the type of their data at run time.
     queue: queues.open.bind(queues) as Cluster['queue'],

@@ -6,14 +6,19 @@ export type AddInSequence = (data: unknown, options: AddOptions) => Promise<unkn
 
 /** @returns undefined for the queue of a client up to 0.3.0, and for a test double */
 export function openSequence(queue: RelayQueue & { openSequence?(): AddInSequence }): AddInSequence | undefined {
-  // An application that has replaced `add` of a queue expects to see every job.
-  return Object.hasOwn(queue, 'add') ? undefined : queue.openSequence?.();
+  // An application that has replaced `add` of a queue, also through a proxy, expects to see every job.
+  return queue.add === Object.getPrototypeOf(queue)?.add ? queue.openSequence?.() : undefined;
 }
 
 export interface RelayQueue {
   add(data: unknown, options: AddOptions): Promise<unknown>;
   /** The options with which the client would create the queue, if it was given any. */
   readonly creationOptions?: CreationOptions | undefined;
+}
+
+/** Reads {@link RelayQueue.creationOptions}, which a client after 0.3.0 has under another name. */
+export function knownCreationOptions(queue: object): CreationOptions | undefined {
+  return Reflect.get(queue, 'newQueueOptions' in queue ? 'newQueueOptions' : 'creationOptions');
 }
 
 interface Queues {
@@ -36,7 +41,7 @@ export class BatchQueues {
   get(name: string, ofRow: CreationOptions | undefined): RelayQueue {
     const queue = this.#queues.get(name) ?? this.#cluster.queue(name);
     this.#queues.set(name, queue);
-    const known = queue.creationOptions;
+    const known = knownCreationOptions(queue);
     if (ofRow === undefined || (known !== undefined && !fromRows.has(known))) return queue;
     if (JSON.stringify(known) === JSON.stringify(ofRow)) return queue;
     fromRows.add(ofRow);

@@ -3,14 +3,16 @@ import { expect, it, vi } from 'vitest';
 import { FairReads } from './fair-reads.ts';
 import { toJobRow } from './jobs.ts';
 import { readOutboxOptions } from './options.ts';
+import { toRow } from './rows.ts';
 import { OutboxTable, tenantOf } from './table.ts';
 
-/** @param jobs - each as `id:key`. Two fill a batch, and a read takes 10 ms */
-function setUp(jobs: string) {
+/** @param jobs - each as `id:key`, or a record as `#value:key`. Two fill a batch, and a read takes 10 ms */
+function setUp(jobs: string, maxBatchRows = 2) {
   const clock = createManualClock();
   const rows = jobs.split(' ').map((job, index) => {
     const [id, key] = job.split(':');
-    return { ...toJobRow(job, { name: 'q' }, { id, key }), position: String(index), tableOid: '', batchBytes: '0' };
+    const row = job.startsWith('#') ? toRow(job, 't', { key, value: job }) : toJobRow(job, { name: 'q' }, { id, key });
+    return { ...row, position: String(index), tableOid: '', batchBytes: '0' };
   });
   const table = new OutboxTable(readOutboxOptions({}));
   table.read = async (_database, maxRows, _maxBytes, _topics, _inFlight, scan) => {
@@ -19,8 +21,8 @@ function setUp(jobs: string) {
   };
   table.withKeyOfOtherRow = async (_database, named, batch) =>
     named.filter(({ key }) => rows.some((other) => other.key === key && !batch.includes(other)));
-  const reads = new FairReads(table, { maxBatchRows: 2, maxBatchBytes: 1000, databaseTimeoutMs: 1000 }, clock);
-  const oldest = rows.slice(0, 2);
+  const reads = new FairReads(table, { maxBatchRows, maxBatchBytes: 1000, databaseTimeoutMs: 1000 }, clock);
+  const oldest = rows.slice(0, maxBatchRows);
   const readPast = async () => (await reads.readPast({ query: vi.fn() }, oldest, [])).map(({ id }) => id).join(' ');
   return { clock, readPast, isDue: () => reads.isDue(oldest) };
 }
@@ -43,4 +45,14 @@ it('scans only a backlog with keys, for a quarter of the time', async () => {
   expect(isDue()).toBe(false);
   await clock.advance(1);
   expect(isDue()).toBe(true);
+});
+
+it('passes a backlog of records only if one key has most of it', async () => {
+  const { isDue, readPast } = setUp('#1:a #2:a #3:a #4:b');
+  expect([isDue(), await readPast()]).toEqual([true, '#4:b']);
+  expect([setUp('#1:a #2:b').isDue(), setUp('#1 #2').isDue()]).toEqual([false, false]);
+});
+
+it('keeps the order of the table with batches of one row', () => {
+  expect(setUp('1:a 2:a 3:b', 1).isDue()).toBe(false);
 });

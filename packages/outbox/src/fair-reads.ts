@@ -10,7 +10,10 @@ interface Limits {
   readonly databaseTimeoutMs: number;
 }
 
-/** The table has no index of tenants, so a read scans the backlog. That takes at most a quarter of the relay's time. */
+/**
+ * The table has no index of tenants, so a read scans the backlog. That takes at most a quarter of the relay's time, so
+ * the time to drain a backlog stays linear in its size.
+ */
 const backoffPerCost = 3;
 const maxScannedRows = 1_000_000;
 /** Far less than PostgreSQL scans, so that a read ends well within its timeout. */
@@ -18,8 +21,8 @@ const scannedRowsPerMs = 50;
 const maxSkippedTenants = 10_000;
 
 /**
- * Reads past a backlog of jobs with keys, so that tenants take turns. A tenant is a job key of a queue, or all other rows
- * of a topic. Each read skips the tenants that have had a full batch, until one finds no further backlog:
+ * Reads past the backlog of a key, so that tenants take turns. A tenant is a key of a topic or queue, or all its rows
+ * without one. Each read skips the tenants that have had a full batch, until one finds no further backlog:
  *
  * ```text
  * table     a a a a a a b b b b c
@@ -41,8 +44,10 @@ export class FairReads {
 
   /** @param oldest - the batch at the beginning of the table */
   isDue(oldest: readonly ReadRow[]): boolean {
+    // Batches of one row keep the order of the whole table, on which an application may rely.
+    if (this.#limits.maxBatchRows === 1) return false;
     if (!this.#isFull(oldest) || this.#clock.monotonicMs() < this.#dueMs) return false;
-    return oldest.some((row) => jobKeyOf(row) !== undefined);
+    return oldest.some((row) => jobKeyOf(row) !== undefined) || isMostlyOneKey(oldest);
   }
 
   /** @returns rows of other tenants, which may be sent whatever becomes of `oldest` */
@@ -84,4 +89,11 @@ export class FairReads {
     const { maxBatchRows, maxBatchBytes } = this.#limits;
     return rows.length === maxBatchRows || Number(rows.at(-1)?.batchBytes) >= maxBatchBytes;
   }
+}
+
+/** Most records have a key, and a backlog that is spread over many is not worth a scan. */
+function isMostlyOneKey(rows: readonly Row[]): boolean {
+  const byKey = Map.groupBy(rows, ({ key }) => key);
+  byKey.delete(null);
+  return [...byKey.values()].some(({ length }) => length > Math.max(1, rows.length / 2));
 }

@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 export type { Database, DatabaseConnection, DatabasePool, Queryable } from './database.ts';
+export { type DrizzleTransaction, fromDrizzle } from './drizzle.ts';
 export type { QueueDefinition } from './jobs.ts';
 export { fromKnex, type KnexTransaction } from './knex.ts';
 export type { OutboxOptions } from './options.ts';

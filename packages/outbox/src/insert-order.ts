@@ -1,6 +1,6 @@
 import { adapterOf } from './adapter.ts';
 import type { Queryable } from './database.ts';
-import { insertOnClient, isPgClient } from './pg-client.ts';
+import { insertOnClient, isPgClient, isPgPool } from './pg-client.ts';
 import type { NewRow } from './rows.ts';
 import type { OutboxTable } from './table.ts';
 
@@ -23,7 +23,7 @@ export async function insertInOrder(
   serialize: boolean | undefined,
 ): Promise<string> {
   // Each insert through a pool of pg is a transaction of its own, and they may run concurrently.
-  if ('totalCount' in transaction) {
+  if (isPgPool(transaction)) {
     const created = createRow();
     const row = created instanceof Promise ? await created : created;
     await table.insert(transaction, row, undefined);

@@ -8,6 +8,7 @@ import {
   jobOptionsOf,
 } from '@streambus/client/parts';
 import { rawJson, showValue, toError, warnOnce } from '@streambus/runtime';
+import { knownCreationOptions } from './batch-queues.ts';
 import {
   type CreationOptions,
   dueTimeOf,
@@ -29,8 +30,7 @@ export interface QueueDefinition<Input> extends JobRetryOptions, JobOptions, Cre
 
 /** Copies and checks the queue of `add`. @throws ClientError `CLIENT_INVALID` */
 export function readQueue(queue: string | QueueDefinition<unknown>): QueueDefinition<unknown> {
-  const given: QueueDefinition<unknown> & { readonly creationOptions?: CreationOptions } =
-    typeof queue === 'object' && queue !== null ? queue : { name: queue };
+  const given: QueueDefinition<unknown> = typeof queue === 'object' && queue !== null ? queue : { name: queue };
   const { name, schema, attempts, backoff, retryScope, keepMs, keepId, key, keyConcurrency, priority } = given;
   if (typeof name !== 'string') throw invalid(`queue of add is ${showValue(queue)}; it must be a queue or its name`);
   checkAddOptions({ attempts, backoff });
@@ -42,7 +42,7 @@ export function readQueue(queue: string | QueueDefinition<unknown>): QueueDefini
     key,
     keyConcurrency,
     priority,
-    ...creationOptionsOf(given.creationOptions ?? given),
+    ...creationOptionsOf(knownCreationOptions(given) ?? given),
   };
   if (Object.values(options).some((value) => value !== undefined)) checkQueueOptions(options);
   return { name: checkTopicName(name), schema, attempts, backoff, retryScope, ...options };
@@ -122,10 +122,8 @@ export function toJob(row: Row): RelayedJob | undefined {
   const runAt = dueTimeOf(row) ?? job.runAt;
   // `add` would take a small number for seconds, and refuse it.
   const options = runAt === undefined ? job : { ...job, runAt: new Date(Math.ceil(Number(runAt))) };
-  // The id of its row already names the add of a job. Only a kept one needs more, so that a repeat is dropped.
-  const needsAddId = job.addId === undefined && (job.id !== row.id || job.keepMs !== undefined);
   // It is not enumerable, because a client up to 0.3.0 refuses the options that it does not know.
-  if (needsAddId) Object.defineProperty(options, 'addId', { value: row.id });
+  if (job.addId === undefined) Object.defineProperty(options, 'addId', { value: row.id });
   return {
     data: row.value === null ? undefined : parseData(Buffer.from(row.value, 'base64').toString()),
     options,

@@ -70,7 +70,7 @@ export interface Outbox {
    * `partitions`, `replicationFactor` and `config` of `queue`.
    *
    * The job exists for `get` and `cancel` once it is relayed. A row that is relayed twice adds no second job while the
-   * first is unfinished, or, from metadata level 19 on, while `keepMs` keeps it.
+   * first is unfinished, or, from metadata level 19 on, while it is failed or `keepMs` keeps it.
    *
    * @returns the id of the row, which serves as the job's `id` and `addId` unless `options` has them
    * @throws ClientError for invalid data or options, before the transaction is used; errors of the database unchanged
@@ -190,6 +190,6 @@ function encode(topic: Topic<AnyCodec, AnyCodec>, record: OutgoingRecord): Outgo
 
 function checkQueryable<T extends Queryable>(call: string, value: T): T {
   if (isQueryable(value)) return value;
-  const message = `the first argument of ${call}, the database or transaction, has no method query(text, values); use fromKnex, or the README's adapters for Drizzle and Prisma`;
+  const message = `the first argument of ${call}, the database or transaction, has no method query(text, values); use fromKnex, fromDrizzle, or an adapter of the README`;
   throw new ClientError('CLIENT_INVALID', message);
 }

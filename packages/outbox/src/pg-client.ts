@@ -210,6 +210,10 @@ function deferQuery(parameters: unknown[], query: Query, enqueue: (issue: Queued
   return isSubmittable ? config : result;
 }
 
+export function isPgPool(transaction: Queryable): boolean {
+  return 'totalCount' in transaction;
+}
+
 /** False for a pool or an adapter, through which the application's `commit` does not pass. */
 export function isPgClient(transaction: Queryable): boolean {
   return Object.hasOwn(transaction, 'connectionParameters') && Object.isExtensible(transaction);

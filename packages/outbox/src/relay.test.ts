@@ -158,3 +158,22 @@ it('sends no further row after a freeze that outlasts its lease', async () => {
   await clock.advance(1);
   expect(send).toHaveBeenCalledTimes(1);
 });
+
+it.each([
+  ['gives way to a later row', 'healthy', 700, 'later'],
+  ['continues while its batch waits for another topic', 'unavailable', 5100, '49'],
+])('has a key whose rows take a round trip each, which %s', async (_title, other, elapsedMs, expected) => {
+  const { clock, table, pool, insert } = createWorld([...Array(25).fill('slow'), other]);
+  const read = table.read.bind(table);
+  table.read = async (...args) => (await read(...args)).map((row) => ({ ...row, key: 'AA==' }));
+  const sent: string[] = [];
+  async function send(topic: string): Promise<void> {
+    await delay(clock, topic === 'unavailable' ? clientTimeoutMs : 100);
+    sent.push(topic === 'slow' ? String(sent.length) : topic);
+  }
+  new OutboxRelay(table, { pool, cluster: { send, queue: vi.fn() } }, clock, createSeededRandom(1));
+  await clock.advance(1);
+  insert('later', '99');
+  await clock.advance(elapsedMs);
+  expect(sent).toContain(expected);
+});

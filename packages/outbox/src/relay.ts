@@ -74,6 +74,8 @@ export interface Relay extends AsyncDisposable {
 type RelaySettings = WithDefaults<RelayOptions, 'onError' | 'pollIntervalMs' | 'minDelayMs'>;
 
 const defaultPollIntervalMs = 100;
+/** How long later rows wait for a key whose rows take a round trip each. */
+const turnMs = 500;
 
 const integer = (min: number) => z.custom<number>(...is.integer(min, 2 ** 31 - 1));
 
@@ -264,7 +266,9 @@ export class OutboxRelay implements Relay {
   }
 
   #send(session: Session, rows: readonly Row[]): Promise<BatchResult> {
+    const turnEndMs = this.#clock.monotonicMs() + turnMs;
     return sendBatch(this.#options.cluster, rows, {
+      isTurnOver: () => this.#clock.monotonicMs() >= turnEndMs,
       mayContinue: () => !this.#stop.signal.aborted && session.hasLease,
       abort: session.ended,
       clock: this.#clock,

@@ -87,6 +87,13 @@ export function toRecord(row: Row): OutgoingRecord & { readonly headers: readonl
   };
 }
 
+/** How the options of {@link toRow} begin, so that neither the relay nor PostgreSQL has to parse them. */
+export const recordPrefix = '{"headers":';
+
+export function isRecord(row: Row): boolean {
+  return row.options.startsWith(recordPrefix);
+}
+
 /** Rows with the same result must be sent in order. */
 export function orderingKey(row: Row): string {
   if (row.key !== null) return `${row.topic} key ${row.key}`;

@@ -59,3 +59,12 @@ it.each([
   const { refused, errors } = await sendBatch({ send, queue: vi.fn(), admin }, [row], context);
   expect([refused.has(row), errors.has('t')]).toEqual([isSetAside, !isSetAside]);
 });
+
+it('finds the invalid row of a sequence within one batch, if the broker does not name it', async () => {
+  const rows = ['a', 'b', 'bad'].map((value) => ({ ...toRow(value, 't', { key: 'k', value }), position: '1' }));
+  const refuse = () => Promise.reject(new ClientError('CLIENT_REFUSED', 'INVALID_RECORD', { kafkaCode: 87 }));
+  const alone: RelayCluster['send'] = async (_topic, { value }) => String(value) === 'bad' && refuse();
+  const send = Object.assign(alone, { openSequence: () => refuse });
+  const { acknowledged, refused } = await sendBatch({ send, queue: vi.fn() }, rows, context);
+  expect([acknowledged, [...refused.keys()]]).toEqual([rows.slice(0, 2), rows.slice(2)]);
+});

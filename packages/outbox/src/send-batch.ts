@@ -13,7 +13,7 @@ import { type AddInSequence, BatchQueues, openSequence, type RelayQueue } from '
 import { BatchTopics, type RelayAdmin } from './batch-topics.ts';
 import { toChains } from './chains.ts';
 import { toJob } from './jobs.ts';
-import { type CreationOptions, dueTimeOf, isOrdered, partitionOf, type Row, toRecord } from './rows.ts';
+import { type CreationOptions, dueTimeOf, isOrdered, isRecord, partitionOf, type Row, toRecord } from './rows.ts';
 import { inTraceOf } from './traces.ts';
 
 /** The result of `connect()` of `@streambus/client`. */
@@ -22,6 +22,8 @@ export interface RelayCluster {
   queue(name: string, options?: CreationOptions): RelayQueue;
   readonly admin?: RelayAdmin;
 }
+
+type Send = RelayCluster['send'];
 
 export interface BatchResult {
   readonly acknowledged: Row[];
@@ -32,8 +34,10 @@ export interface BatchResult {
 }
 
 export interface BatchContext {
-  /** Asked before each row, or sequence of jobs. */
+  /** Asked before each row, or sequence of rows. */
   readonly mayContinue: () => boolean;
+  /** Whether keys that need further round trips should leave their rows to the next batch. */
+  readonly isTurnOver?: () => boolean;
   /** Rows in flight are abandoned. */
   readonly abort: AbortSignal;
   readonly clock: Pick<Clock, 'wallTimeMs'>;
@@ -48,14 +52,14 @@ const defaultMinDelayMs = 1000;
 const maxRefusalsPerChain = 10;
 
 /**
- * Sends rows. Different keys are sent concurrently. The jobs of a key go together, as a sequence that the client ends at
- * its first failure. Any other row is sent only after the previous one of its key is acknowledged or refused: the client
- * may deliver a record although an earlier one has timed out.
+ * Sends rows. Different keys are sent concurrently. The rows of a key go together, as a sequence that the client ends at
+ * its first failure. Without a sequence, a row is sent only after the previous one of its key is acknowledged or refused:
+ * the client may deliver a record although an earlier one has timed out.
  */
 export async function sendBatch(
   cluster: RelayCluster,
   rows: readonly Row[],
-  { mayContinue, abort, clock, minDelayMs, openTelemetry }: BatchContext,
+  { mayContinue, isTurnOver = () => false, abort, clock, minDelayMs, openTelemetry }: BatchContext,
 ): Promise<BatchResult> {
   const result: BatchResult = { acknowledged: [], refused: new Map(), errors: new Map() };
   const maySend = (row: Row): boolean => mayContinue() && !abort.aborted && !result.errors.has(row.topic);
@@ -69,32 +73,50 @@ export async function sendBatch(
   const abandoned = untilAborted(finished.promise, abort);
   abandoned.catch(fallbackTo(undefined));
 
-  /** Starts the first row of a chain, and the jobs that can follow it in a sequence. */
+  /** Starts the first row of a chain, and those that can follow it in a sequence. */
   function start(chain: readonly Row[]): Promise<unknown>[] {
     const sent: Promise<unknown>[] = [];
-    let sequence: AddInSequence | undefined;
     try {
-      for (const row of chain) {
-        const job = toJob(row);
-        if (job === undefined) return sent.length > 0 ? sent : [inTraceOf(openTelemetry, row, () => sendRecord(row))];
-        const queue = queues.get(row.topic, job.queue);
-        sequence ??= openSequence(queue);
-        const add = () => sequence?.(job.data, job.options) ?? queue.add(job.data, job.options);
-        sent.push(Promise.race([inTraceOf(openTelemetry, row, add), abandoned]));
-        if (sequence === undefined) break;
-      }
+      for (const job of startJobs(chain)) sent.push(job);
+      if (sent.length === 0) for (const record of startRecords(chain)) sent.push(record);
     } catch (thrown) {
       sent.push(Promise.reject(thrown));
     }
     return sent;
   }
 
-  async function sendRecord(row: Row): Promise<unknown> {
-    const record = toRecord(row);
+  function* startJobs(chain: readonly Row[]): Generator<Promise<unknown>> {
+    let sequence: AddInSequence | undefined;
+    for (const row of chain) {
+      const job = toJob(row);
+      if (job === undefined) return;
+      const queue = queues.get(row.topic, job.queue);
+      sequence ??= openSequence(queue);
+      const add = () => sequence?.(job.data, job.options) ?? queue.add(job.data, job.options);
+      yield Promise.race([inTraceOf(openTelemetry, row, add), abandoned]);
+      if (sequence === undefined) return;
+    }
+  }
+
+  function* startRecords(chain: readonly Row[]): Generator<Promise<unknown>> {
+    const clientSend: Send & { openSequence?(): Send | undefined } = cluster.send;
+    const sequence = chain.length > 1 ? clientSend.openSequence?.() : undefined;
+    for (const [index, row] of chain.entries()) {
+      yield inTraceOf(openTelemetry, row, () => sendRecord(row, sequence));
+      if (sequence === undefined || !mayFollow(row, chain[index + 1])) return;
+    }
+  }
+
+  function sendRecord(row: Row, sequence: Send | undefined): Promise<unknown> {
     const dueMs = dueTimeOf(row);
+    if (dueMs !== undefined) return sendDelayed(row, dueMs);
+    return (sequence ?? cluster.send).call(cluster, row.topic, toRecord(row), { signal: abort });
+  }
+
+  async function sendDelayed(row: Row, dueMs: number): Promise<unknown> {
+    const record = toRecord(row);
     const sendWith = (changes: Partial<OutgoingRecord>) =>
       cluster.send(row.topic, { ...record, ...changes }, { signal: abort });
-    if (dueMs === undefined) return sendWith({});
     // Given `delayMs`, the client explains why the topic cannot delay the record.
     if (!(await untilAborted(topics.delays(row.topic), abort)))
       return sendWith({ delayMs: Math.max(0, dueMs - clock.wallTimeMs()) });
@@ -136,22 +158,42 @@ export async function sendBatch(
 
   /** A broker may refuse a whole record batch for one invalid record, so only a row that is refused alone is set aside. */
   async function findRefused(chain: readonly Row[]): Promise<void> {
-    for (const row of chain.slice(0, maxRefusalsPerChain)) {
-      const refusal = maySend(row) ? await send([row], true) : undefined;
-      if (refusal === undefined) return;
-      result.refused.set(row, refusal);
+    let refusals = 0;
+    for (const row of chain) {
+      if (!maySend(row) || refusals === maxRefusalsPerChain) return;
+      const refusal = await send([row], true);
+      if (refusal !== undefined) {
+        result.refused.set(row, refusal);
+        refusals++;
+      } else if (result.refused.size > 0 || isTurnOver()) return;
     }
   }
 
   const chains = toChains(rows);
-  await Promise.all(
-    chains.map(async (chain) => {
-      while (chain[0] !== undefined && maySend(chain[0])) if ((await send(chain, false)) !== undefined) return;
-    }),
-  );
-  for (const chain of chains) if (chain.length > 0) await findRefused(chain);
+  let awaitingFirstResult = chains.length;
+
+  /** @returns whether it has stopped at a refusal */
+  async function sendChain(chain: Row[]): Promise<boolean> {
+    for (let round = 0; chain[0] !== undefined && maySend(chain[0]); round++) {
+      const refusal = await send(chain, false);
+      if (round === 0) awaitingFirstResult--;
+      if (refusal !== undefined) return true;
+      // While the batch waits for an unavailable topic, stopping would help no other row.
+      if (chain.length > 0 && awaitingFirstResult === 0 && isTurnOver()) break;
+    }
+    return false;
+  }
+
+  const wasRefused = await Promise.all(chains.map(sendChain));
+  for (const chain of chains.filter((_, index) => wasRefused[index])) await findRefused(chain);
   finished.resolve();
   return result;
+}
+
+/** A sequence has one partition. A delayed record goes alone, because its `minDelayMs` covers only one round trip. */
+function mayFollow(record: Row, next: Row | undefined): boolean {
+  if (next === undefined || !isRecord(next) || partitionOf(next) !== partitionOf(record)) return false;
+  return (dueTimeOf(record) ?? dueTimeOf(next)) === undefined;
 }
 
 function postpone(

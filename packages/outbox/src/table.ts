@@ -2,7 +2,7 @@ import { ClientError } from '@streambus/client/parts';
 import { escapeCodeUnit } from '@streambus/runtime';
 import type { Database, Queryable } from './database.ts';
 import type { OutboxSettings } from './options.ts';
-import type { NewRow, Row } from './rows.ts';
+import { isRecord, type NewRow, type Row, recordPrefix } from './rows.ts';
 
 /** A row that the cluster has refused. */
 export interface FailedRow {
@@ -31,10 +31,16 @@ interface Scan {
  * anywhere. Keys that differ only after a quotation mark count as one tenant, which keeps their order too.
  */
 const beforeJobKey = ',"key":"';
-const tenantOfRow = `topic || ' ' || split_part(split_part(options::text, '${beforeJobKey}', 2), '"', 1)`;
+/** Of a record's key, only these first bytes count. They fit into one line of Base64, without padding. */
+const tenantKeyBytes = 54;
+const tenantOfRow = `topic || ' ' || case when options::text like '${recordPrefix}%'
+  then coalesce(encode(substring(key for ${tenantKeyBytes}), 'base64'), '')
+  else split_part(split_part(options::text, '${beforeJobKey}', 2), '"', 1) end`;
 
-/** The topic of a row, and its job's key if it has one. */
-export function tenantOf({ topic, options }: Row): string {
+/** The topic of a row, and the key of its record or job if it has one. */
+export function tenantOf(row: Row): string {
+  const { topic, key, options } = row;
+  if (isRecord(row)) return `${topic} ${key?.slice(0, (tenantKeyBytes / 3) * 4) ?? ''}`;
   return `${topic} ${options.split(beforeJobKey, 2)[1]?.split('"', 1)[0] ?? ''}`;
 }
 

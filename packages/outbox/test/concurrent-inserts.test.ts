@@ -1,5 +1,6 @@
+import pg from 'pg';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { createOutbox, type Queryable } from '../src/index.ts';
+import { createOutbox, fromDrizzle, type Queryable } from '../src/index.ts';
 
 function spyOnWarnings(): unknown[][] {
   const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
@@ -38,6 +39,12 @@ it("gives a client of pg the application's queries one at a time while they wait
   const send = () => createOutbox().send(client, 'orders', { value: 'a' });
   await Promise.all([send(), client.query('select'), send(), client.query('commit'), client.query('begin')]);
   expect(seen).toEqual(['insert 1', 'select 1', 'insert 1', 'commit 1', 'begin 1']);
+});
+
+it("uses the client or pool of pg below Drizzle, and refuses another driver's", () => {
+  const drizzleOn = (client: object) => ({ _: { session: { client } } });
+  for (const client of [new pg.Client(), new pg.Pool()]) expect(fromDrizzle(drizzleOn(client))).toBe(client);
+  expect(() => fromDrizzle(drizzleOn({ query() {} }))).toThrow('drizzle-orm/node-postgres');
 });
 
 // One test, because the warning is emitted once per process.

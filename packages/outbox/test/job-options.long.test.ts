@@ -105,6 +105,25 @@ describe.skipIf(!hasPostgres())('the jobs of an outbox (needs PostgreSQL)', () =
     expect(added).toHaveLength(13);
   });
 
+  it.each([1, 54, 200])('and other records pass a backlog of records with a key of %i bytes', async (bytes) => {
+    const { pool } = servers;
+    const table = `key_${bytes}`;
+    const outbox = createOutbox({ table });
+    await outbox.install(pool);
+    for (const value of '123456') await outbox.send(pool, 't', { key: 'k'.repeat(bytes), value });
+    await outbox.send(pool, 't', { key: 'other', value: 'r' });
+    await outbox.add(pool, 'q', 'j');
+    const sent: unknown[] = [];
+    const add = async (data: unknown) => sent.push(data);
+    await using _relay = outbox.relay({
+      pool,
+      cluster: { send: (_topic, { value }) => add(value), queue: () => ({ add }) },
+      maxBatchRows: 2,
+    });
+    await untilRelayed(pool, table);
+    expect(sent.join('')).toBe('12rj3456');
+  });
+
   it('are sent in order by the next relay, if an old client has refused their options', async () => {
     const { pool } = servers;
     const outbox = createOutbox({ table: 'deployment' });

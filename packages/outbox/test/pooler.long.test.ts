@@ -130,6 +130,8 @@ describe.skipIf(!hasPostgres() || !hasPgBouncer())('a relay behind a pooler (nee
     };
     const { outbox, errors, startRelay, send } = await setUp('mixed');
     const oldOutbox = old.createOutbox({ table: 'mixed' });
+    const keeping = cluster.queue('mixed', { keepMs: 60_000, keepId: true });
+    await expect(oldOutbox.add(pool, keeping, 0, { id: 'refused' })).rejects.toThrow('upgrade');
     await using oldCluster = old.connect(broker.bootstrap);
     const startOld = () => oldOutbox.relay({ pool, cluster: oldCluster, pollIntervalMs: 20, onError() {} });
     await using first = startOld();
@@ -144,7 +146,7 @@ describe.skipIf(!hasPostgres() || !hasPgBouncer())('a relay behind a pooler (nee
     expect(await outbox.failed(pool)).toMatchObject([{ id: kept }]);
 
     await first.close();
-    await oldOutbox.add(pool, 'mixed', 3);
+    await oldOutbox.add(pool, cluster.queue('mixed'), 3);
     await send('held');
     await expect.poll(() => held).toHaveBeenCalled();
     await using second = startOld();

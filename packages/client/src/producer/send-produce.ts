@@ -60,7 +60,7 @@ export async function sendProduce<Receipt extends RecordReceipt>(
       ({ topic, delayed }) => delayed !== undefined && delays.isRecreated(topic, ids.get(topic)),
     );
     if (outdated !== undefined) return await holdBack(batches, outdated.topic, delays.recheck(outdated.topic));
-    const refused = refuseMisplaced(link, batches) ?? refuseBrokenSequences(link, batches);
+    const refused = refuseMisplaced(link, batches) ?? refuseBrokenSequences(batches);
     if (refused !== undefined) return refused;
     const hasIds = [...ids.values()].every((id) => id !== undefined);
     const topics = new Map([...ids].map(([name, topicId]) => [name, { name, topicId, partitionData: [] as Data[] }]));
@@ -137,14 +137,13 @@ function refuseMisplaced<Receipt extends RecordReceipt>(
   return refuseSome(batches, misplacedIn, invalid, lost);
 }
 
-/** @returns undefined unless a job follows a failed one of its sequence */
+/** @returns undefined unless a record follows a failed one of its sequence */
 function refuseBrokenSequences<Receipt extends RecordReceipt>(
-  { view }: ClusterLink,
   batches: readonly Batch<Receipt>[],
 ): BatchResults<Receipt> | undefined {
-  const followersIn = ({ topic, receipts, isMaybeWritten, isEncoded }: Batch<Receipt>): number[] => {
-    // A batch that is repeated unchanged contains the failed job too, or has a sequence number that depends on it.
-    if (!view.topic(topic)?.isQueue || (isMaybeWritten && isEncoded)) return [];
+  const followersIn = ({ receipts, isMaybeWritten, isEncoded }: Batch<Receipt>): number[] => {
+    // A batch that is repeated unchanged contains the failed record too, or has a sequence number that depends on it.
+    if (isMaybeWritten && isEncoded) return [];
     if (!receipts.some((receipt) => receipt?.place?.followsFailure())) return [];
     return [...receipts.keys()].filter((index) => receipts[index]?.place?.followsFailure());
   };

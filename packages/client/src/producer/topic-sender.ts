@@ -25,7 +25,7 @@ import type { Producer } from './producer.ts';
 import { PromiseReceipt, type Receipt, SequenceReceipt } from './receipt.ts';
 import { sendAll } from './send-all.ts';
 import type { SendOptions } from './sending.ts';
-import type { SequencePlace } from './sequence.ts';
+import { RecordSequence, type SequencePlace } from './sequence.ts';
 import { WaitingRecords } from './waiting-records.ts';
 
 type AnyTopic = string | Topic<AnyCodec, AnyCodec>;
@@ -66,9 +66,33 @@ export class TopicSender {
     return this.#sendObserved(topic, record, options);
   }
 
-  sendInSequence(topic: string, record: OutgoingRecord, place: SequencePlace): Promise<SentRecord> {
+  /**
+   * Returns `send` as a function. Its hidden method `openSequence` gives the outbox's relay a `send` for the records of a
+   * {@link RecordSequence}. On a spy or proxy of the function it returns undefined, because those expect every record.
+   */
+  bindSend(): TopicSender['send'] {
+    const send = this.send.bind(this);
+    const sendInSequence = this.sendInSequence.bind(this);
+    function openSequence(this: unknown) {
+      if (this !== send) return undefined;
+      const sequence = new RecordSequence();
+      return (topic: string, record: OutgoingRecord, options: SendOptions) =>
+        sendInSequence(topic, record, sequence.nextPlace(), options);
+    }
+    return Object.defineProperty(send, 'openSequence', { value: openSequence });
+  }
+
+  /** @param options - must have the same signal for all records of a sequence */
+  sendInSequence(
+    topic: string,
+    record: OutgoingRecord,
+    place: SequencePlace,
+    options?: SendOptions,
+  ): Promise<SentRecord> {
     const send = (own: AnyRecord): Promise<SentRecord> =>
-      new Promise((resolve, reject) => this.#add(topic, own, new SequenceReceipt(place, resolve, reject)));
+      options?.signal === undefined
+        ? new Promise((resolve, reject) => this.#add(topic, own, new SequenceReceipt(place, resolve, reject)))
+        : this.#sendAbortable(topic, own, options, place);
     const { telemetry } = this.#link;
     return telemetry.observesSends ? telemetry.send(topic, record, send) : send(record);
   }
@@ -144,14 +168,19 @@ export class TopicSender {
     return new Promise((resolve, reject) => this.#add(topic, record, new PromiseReceipt(resolve, reject)));
   }
 
-  async #sendAbortable(topic: AnyTopic, record: AnyRecord, options: SendOptions): Promise<SentRecord> {
+  async #sendAbortable(
+    topic: AnyTopic,
+    record: AnyRecord,
+    options: SendOptions,
+    place?: SequencePlace,
+  ): Promise<SentRecord> {
     checkSendOptions('send', options);
     const { signal } = options;
     if (signal === undefined) return this.#send(topic, record, undefined);
     if (signal.aborted) throw abortedError(signal, 'rejected');
     const name = nameOf(topic);
     const { promise, resolve, reject } = Promise.withResolvers<SentRecord>();
-    const receipt = new PromiseReceipt(resolve, reject);
+    const receipt = place ? new SequenceReceipt(place, resolve, reject) : new PromiseReceipt(resolve, reject);
     this.#add(topic, record, receipt);
     const stopListening = onAbort(signal, () => {
       const isWithdrawn = this.#preparing.withdraw(receipt) || this.#producer.withdraw(name, receipt);

@@ -64,9 +64,7 @@ export class Model {
   admit(job: Job): boolean {
     const { id, addId, options } = job.plan;
     const others = this.#withId(id).filter(({ isReplaced }) => !isReplaced);
-    // A row with neither `id` nor `keepMs` is recognized only by its id, and so only while its job is unfinished.
-    const hasAddId = addId !== undefined && (options.id !== undefined || isKept(job));
-    const stored = others.findLast(({ plan }) => hasAddId && plan.addId === addId);
+    const stored = others.findLast(({ plan }) => addId !== undefined && plan.addId === addId);
     // A repeat of "A, then B replaces A" must end with B again, even if B has failed meanwhile.
     const replacesAgain = options.replace && others.some((other) => other !== stored && isUnfinished(other));
     const isRepeat = stored !== undefined && !replacesAgain;

@@ -16,6 +16,10 @@ class Knex {
   raw = async () => ({ rows: [] });
 }
 
+class Drizzle {
+  _ = { session: { client: Object.assign(new Database(), { totalCount: 0 }) } };
+}
+
 class Cluster {
   send() {}
 }
@@ -25,6 +29,7 @@ const relay = (t: Trial) => [{ pool: new Pool(), cluster: new Cluster(), onError
 await misuse('@streambus/outbox', {
   examples: {
     createOutbox: () => [],
+    fromDrizzle: () => [new Drizzle()],
     fromKnex: () => [new Knex()],
     'createOutbox().install': () => [new Database()],
     'createOutbox().send': () => [new Database(), 'orders', { key: 'key', value: 'value', headers: { name: 'value' } }],
