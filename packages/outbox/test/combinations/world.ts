@@ -1,4 +1,4 @@
-import { type Cluster, createCluster } from '@streambus/client';
+import { type Cluster, type ConnectOptions, createCluster } from '@streambus/client';
 import { delay, silentLogger } from '@streambus/runtime';
 import {
   createManualClock,
@@ -83,12 +83,11 @@ export class World {
     await this.#broker?.close();
   }
 
-  connect(): Cluster {
-    return createCluster(
-      `${kafkaListen.host}:${kafkaListen.port}`,
-      {},
-      { ...this.#ports(), dial: (address, timeoutMs) => this.#network.connect(address, { timeoutMs }) },
-    );
+  connect(options: ConnectOptions = {}): Cluster {
+    return createCluster(`${kafkaListen.host}:${kafkaListen.port}`, options, {
+      ...this.#ports(),
+      dial: (address, timeoutMs) => this.#network.connect(address, { timeoutMs }),
+    });
   }
 
   async connectDatabase(): Promise<DatabaseConnection> {
