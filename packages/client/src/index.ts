@@ -80,7 +80,6 @@ export type { SendOptions } from './producer/sending.ts';
 export type { GroupMember, GroupOffset } from './producer/transactions/commit-offsets.ts';
 export type { JobTransaction, Transaction } from './producer/transactions/transactional-producer.ts';
 export type { TransactionOptions } from './producer/transactions/transactions.ts';
-export { JobCancelledError } from './queues/job-cancelled-error.ts';
 export { JobResultError, type JobResultErrorCode } from './queues/job-result-error.ts';
 export {
   type CountJobsOptions,
@@ -153,6 +152,7 @@ export {
   clientErrorCodes,
 } from './support/errors/client-error.ts';
 export { NonRetryableError, RetryAfter, type RetryAfterOptions } from './support/errors/handler-errors.ts';
+export { JobCancelledError } from './support/errors/job-cancelled-error.ts';
 export type { TypeOptions } from './support/lenient-types.ts';
 export type { ConnectOptions, Login, LoginExchange, TlsOptions } from './support/options/connect-options.ts';
 export type { OpenTelemetryApi } from './support/options/open-telemetry-api.ts';

@@ -6,7 +6,7 @@ import type { Partition, RecordError, RefusedBatch } from '@streambus/replicatio
 import { type Clock, createTurns } from '@streambus/runtime';
 import type { QueueSettings } from './delivery/queue-settings.ts';
 import { type JobOptions, readJobOptions } from './log/job-options.ts';
-import { fingerprintOf } from './table/add-index.ts';
+import { fingerprintOfAdd } from './table/add-index.ts';
 import { isIdTaken, isRepeatedAdd } from './table/duplicates.ts';
 import { memoryOf } from './table/job-memory.ts';
 import { rowStates } from './table/job-rows.ts';
@@ -146,7 +146,12 @@ function isDuplicate(
   { dropsRepeats }: Limits,
   nowMs: number,
 ): boolean {
-  if (addId && dropsRepeats && isRepeatedAdd(table, fingerprintOf(addId), replaces ? id : undefined)) return true;
+  if (
+    addId &&
+    dropsRepeats &&
+    isRepeatedAdd(table, fingerprintOfAdd(id ?? new Uint8Array(), addId), replaces ? id : undefined)
+  )
+    return true;
   return id !== undefined && !replaces && isIdTaken(table, id, nowMs);
 }
 
@@ -179,7 +184,7 @@ function withKeptIds(reason: Reason, table: JobTable): Reason {
   if (count === 0) return reason;
   return {
     ...reason,
-    message: `${reason.message}. That includes ${count} completed jobs with keepId, which are never evicted`,
+    message: `${reason.message}. Its ${count} completed jobs with keepId count as unfinished until their keepMs ends, or they are removed`,
   };
 }
 

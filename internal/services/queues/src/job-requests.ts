@@ -85,12 +85,10 @@ export function executeRequest(
       return pageJobs(queue, request, pageSize(request.limit));
     case 'count':
       return countJobs(queue, request);
-    case 'watch':
-      return queue.aborts.next(request.aborted ?? [], request.hurried).then((aborted) => ({ aborted }));
     case 'abort':
       return abort(queue, rowsToChange(queue, state, request));
     case 'retry':
-      // A cancelled job leaves the earlier failure of its id current.
+      // A cancelled job cannot be retried, so it must not hide the earlier failure of its id.
       return change(queue, action, state, { ...request, showsCancelled: false });
     default:
       return change(queue, action, state, request);

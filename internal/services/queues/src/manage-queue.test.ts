@@ -32,16 +32,38 @@ it.each([
 
 it.each([
   ['page', {}, 'read'],
-  ['watch', {}, 'read'],
   ['count', {}, 'describe'],
   ['count', { key: Buffer.from('a') }, 'read'],
   ['abort', { id: 'a' }, 'write'],
-  ['abort', { key: Buffer.from('a') }, 'delete'],
-  ['cancel', { key: Buffer.from('a') }, 'delete'],
+  ['abort', {}, 'delete'],
+  ['cancel', {}, 'delete'],
+  ['delete', { key: Buffer.from('a') }, 'delete'],
 ] as const)('%s with %j needs the permission to %s', async (action, fields, needed) => {
   const call = { allows: (operation: string) => operation !== needed, client: { apiVersion: 3 } };
   const request = { action: allQueueActions.indexOf(action), topic: 'mail', state: 0, id: null, ...fields };
   expect(await manageQueueApi.handle(request as never, call as never)).toMatchObject({
     errorCode: errorCodes.TOPIC_AUTHORIZATION_FAILED,
   });
+});
+
+it.each([
+  ['read', false],
+  ['write', false],
+  ['read write', true],
+  ['delete', true],
+])('a user who may %s can cancel the jobs of a key: %s', async (granted, isAllowed) => {
+  const context = { partitions: { lookup: () => ({ kind: 'leading' }) }, store: { state: { topics: new Map() } } };
+  const call = { allows: (operation: string) => granted.includes(operation), client: { apiVersion: 3 }, context };
+  for (const action of ['cancel', 'abort'] as const) {
+    const request = {
+      action: allQueueActions.indexOf(action),
+      topic: 'mail',
+      state: 0,
+      id: null,
+      key: Buffer.from('a'),
+    };
+    expect(await manageQueueApi.handle(request as never, call as never)).toMatchObject({
+      errorMessage: expect.stringContaining(isAllowed ? 'is not a queue' : 'read and write, or delete'),
+    });
+  }
 });

@@ -17,7 +17,7 @@ import { defineApi, type ServiceApi } from '@streambus/service';
 import type { QueueService } from './queue-service.ts';
 import type { JobAction } from './select-jobs.ts';
 
-/** A producer can replace a job anyway, so Write suffices to cancel one by its id. Only Delete removes many, or failed and completed ones. */
+/** A producer can replace a job anyway, so Write suffices to cancel one by its id. Only Delete removes all, or failed and completed ones. */
 const operations = {
   describe: 'describe',
   sync: 'describe',
@@ -28,7 +28,6 @@ const operations = {
   holds: 'read',
   page: 'read',
   count: 'describe',
-  watch: 'read',
   cancel: 'write',
   abort: 'write',
   retry: 'write',
@@ -50,6 +49,24 @@ function isCancellation(action: JobAction): boolean {
 function operationOf(action: JobAction, { id, key }: RequestOf<typeof manageQueue>): (typeof operations)[JobAction] {
   if (isCancellation(action) && id === null) return 'delete';
   return action === 'count' && key ? 'read' : operations[action];
+}
+
+/** @returns the response to a request that lacks a permission */
+function authorize(
+  action: JobAction,
+  request: RequestOf<typeof manageQueue>,
+  allows: (operation: (typeof operations)[JobAction]) => boolean,
+): ResponseInputOf<typeof manageQueue> | undefined {
+  const operation = operationOf(action, request);
+  // Such a user could list the jobs of the key, and cancel each.
+  const cancelsKey = isCancellation(action) && operation === 'delete' && request.key;
+  if ((cancelsKey && allows('write') && allows('read')) || allows(operation)) return undefined;
+  const isSelection = request.key || request.states || action === 'count' || action === 'abort';
+  const needed = cancelsKey ? 'read and write, or delete,' : operation;
+  return refused(
+    'TOPIC_AUTHORIZATION_FAILED',
+    isSelection ? `this needs the permission to ${needed} the topic ${request.topic}` : null,
+  );
 }
 
 /** Counts, lists and changes the jobs of a queue. */
@@ -83,7 +100,8 @@ export const manageQueueApi: ServiceApi<QueueService> = defineApi({
     const state = (statesByVersion[client.apiVersion] ?? allJobStates)[request.state];
     if (action === undefined) return refused('INVALID_REQUEST', `there is no action ${request.action}`);
     if (state === undefined) return refused('INVALID_REQUEST', `there is no state ${request.state}`);
-    if (!allows(operationOf(action, request), 'topic', name)) return refused('TOPIC_AUTHORIZATION_FAILED');
+    const denial = authorize(action, request, (operation) => allows(operation, 'topic', name));
+    if (denial !== undefined) return denial;
     // Positions can be guessed, so a producer could otherwise reach the jobs of all others.
     const isById = id !== null && parseJobRef(id) === undefined;
     const isOnlyOwn =
@@ -99,12 +117,11 @@ export const manageQueueApi: ServiceApi<QueueService> = defineApi({
     if (mirroredBy !== undefined && isChange(action))
       return refused('POLICY_VIOLATION', `${name} is read-only while the mirror ${mirroredBy} copies it`);
     const writeOnly = isOnlyOwn ? `${client.principal.type}:${client.principal.name}` : undefined;
-    const hurried = action === 'watch' ? new Promise<void>((resolve) => client.onHurry(resolve)) : undefined;
     const result = await (await load()).execute(
       partition,
       action,
       state,
-      { ...request, showsCompleted, showsCancelled, hurried },
+      { ...request, showsCompleted, showsCancelled },
       writeOnly,
     );
     if (result === 'TOPIC_AUTHORIZATION_FAILED') return lacksRead(action, name, id);

@@ -393,11 +393,10 @@ export class QueueService {
     }
   }
 
-  /** Whether no job that is due by a time is still delayed. Each turn makes only a limited number of them wait. */
+  /** See {@link Queue.hasCaughtUp}. Each turn changes only a limited number of jobs. */
   catchUp(timeMs: number): boolean {
     this.tick();
-    const queues = [...this.#queues.values()];
-    return queues.every(({ loaded }) => loaded === undefined || loaded.log.state.table.delayed.firstTimeMs > timeMs);
+    return [...this.#queues.values()].every((queue) => queue.hasCaughtUp(timeMs));
   }
 
   async #within<Result>(timeoutMs: number, queue: Queue, work: Promise<Result>): Promise<Result | ErrorName> {

@@ -3,7 +3,6 @@ import { type ErrorName, jobRef, KafkaError, type RecordProcessor } from '@strea
 import { partitionErrorName } from '@streambus/partitions';
 import { type Partition, PartitionError } from '@streambus/replication';
 import { type Clock, fallbackTo, type Logger, type Random, reportIfProgrammingError } from '@streambus/runtime';
-import { AbortWatch } from './delivery/abort-watch.ts';
 import type { CacheBudget } from './delivery/cache-budget.ts';
 import { Dispatcher } from './delivery/dispatcher.ts';
 import { JobCache } from './delivery/job-cache.ts';
@@ -43,7 +42,6 @@ export interface LoadedQueue {
   readonly log: QueueLog;
   readonly dispatcher: Dispatcher;
   readonly cache: JobCache;
-  readonly aborts: AbortWatch;
   readonly clock: Clock;
   /** The ids of the failed jobs whose retry is being written, in Latin-1. They are taken already. */
   readonly retriedIds: Set<string>;
@@ -67,6 +65,7 @@ export class Queue {
   #failedAtMs: number | undefined;
   #loggedAtMs = Number.NEGATIVE_INFINITY;
   #isTidying = false;
+  #isExpiring = false;
   /** The offset of the last job that the log has named for holding up retention. */
   #warnedOffset = -1;
 
@@ -124,6 +123,14 @@ export class Queue {
       });
   }
 
+  /** Whether no job is still delayed that is due by a time, and none is still kept that expires by then. */
+  hasCaughtUp(timeMs: number): boolean {
+    if (this.loaded === undefined) return true;
+    const { delayed, completed, keptIds } = this.loaded.log.state.table;
+    const heaps = this.#settings.isMirrored ? [delayed] : [delayed, completed, keptIds];
+    return !this.#isExpiring && heaps.every(({ firstTimeMs }) => firstTimeMs > timeMs);
+  }
+
   /** Returns the error code for a failed operation, and logs it unless the leader has changed. */
   errorOf(thrown: unknown): ErrorName {
     const { clock, logger } = this.#dependencies;
@@ -144,7 +151,6 @@ export class Queue {
     this.#ending.abort();
     this.#loaded?.dispatcher.end();
     this.#loaded?.cache.clear();
-    this.#loaded?.aborts.wakeAll();
   }
 
   #fail(thrown: unknown): void {
@@ -184,10 +190,7 @@ export class Queue {
       onApplied: () => dispatcher.refresh(),
     };
     dispatcher.refresh();
-    const aborts = new AbortWatch(log, clock);
-    log.state.onAborted = () => aborts.wakeAll();
     this.#loaded = {
-      aborts,
       log,
       dispatcher,
       cache,
@@ -225,7 +228,10 @@ export class Queue {
 
   async #tidy(log: QueueLog, pressure: MemoryPressure): Promise<void> {
     await log.whenApplied(0);
-    await expireCompletedJobs(log, this.#dependencies.clock.wallTimeMs());
+    this.#isExpiring = true;
+    await expireCompletedJobs(log, this.#dependencies.clock.wallTimeMs()).finally(() => {
+      this.#isExpiring = false;
+    });
     await this.#evictCompletedJobs(log, pressure);
     await this.#expireFailedJobs(log);
     await moveOldJobs(log, this.partition);

@@ -1,6 +1,6 @@
 import { allJobStates, type allQueueActions, type manageQueue, parseJobRef, type RequestOf } from '@streambus/kafka';
 import type { LoadedQueue } from './queue.ts';
-import { fingerprintOf } from './table/add-index.ts';
+import { fingerprintOfAdd } from './table/add-index.ts';
 import { rowFlags, rowStates, type ShownState } from './table/job-rows.ts';
 import type { JobTable } from './table/job-table.ts';
 
@@ -14,8 +14,6 @@ export interface JobRequest extends RequestOf<typeof manageQueue> {
   readonly showsCompleted: boolean;
   /** Without it, a cancelled job is active until its lease ends, and then absent. */
   readonly showsCancelled?: boolean;
-  /** Ends the wait of `watch`, so that it holds up neither a shutdown nor other requests of its connection. */
-  readonly hurried?: Promise<void> | undefined;
 }
 
 export interface SelectedRows {
@@ -81,9 +79,8 @@ function filterOf(table: JobTable, request: JobRequest, states: readonly ShownSt
 
 function rowsOfAdd(queue: LoadedQueue, addId: string, request: JobRequest): number[] {
   const { table } = queue.log.state;
-  const { id } = request;
-  const hasId = (row: number): boolean => id === null || Buffer.from(id).equals(table.idOf(row));
-  return newestFirst(queue, request, table.adds.find(fingerprintOf(addId)).filter(hasId));
+  const fingerprint = fingerprintOfAdd(Buffer.from(request.id ?? ''), Buffer.from(addId));
+  return newestFirst(queue, request, table.adds.find(fingerprint));
 }
 
 /**

@@ -11,6 +11,7 @@ import type { Holder } from './log/state-batch.ts';
 import type { LoadedQueue } from './queue.ts';
 import type { ReadJob } from './read-jobs.ts';
 import { countHeldJobs, isBehindHold, largestBacklogs, listHolds } from './table/backlogs.ts';
+import { isIdKeptBy } from './table/duplicates.ts';
 import { rowStates } from './table/job-rows.ts';
 
 export type QueueResult = Partial<ResponseInputOf<typeof manageQueue>>;
@@ -37,7 +38,7 @@ export function describeQueue(queue: LoadedQueue): QueueResult {
 }
 
 export function showJobs(
-  { log, dispatcher }: LoadedQueue,
+  { log, dispatcher, clock }: LoadedQueue,
   read: readonly ReadJob[],
   showsCancelled = false,
 ): QueueResult {
@@ -67,6 +68,7 @@ export function showJobs(
       isHeld: state === rowStates.waiting && isBehindHold(log.state.table, row),
       holds,
       startedMs: Math.floor(holder?.startedMs ?? startedMs),
+      isIdKept: state !== rowStates.active && isIdKeptBy(log.state.table, row, clock.wallTimeMs()),
     };
   });
   return { jobs };

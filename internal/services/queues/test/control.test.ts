@@ -34,13 +34,26 @@ describe.each(disruptions.filter(([name]) => name !== 'a move'))('after %s', (_n
     });
     expect(await show('get', { id: 'a3', showsCancelled: false })).toEqual([]);
     expect(await show('list', { state: 'completed' })).toMatchObject([{ value: 'a1' }]);
-    expect(await show('get', { addId: 'add-a2' })).toMatchObject([{ value: 'a2', state: 'failed' }]);
+    expect(await show('get', { id: 'a2', addId: 'add-a2' })).toMatchObject([{ value: 'a2', state: 'failed' }]);
     expect(await show('get', { id: 'a1', addId: 'add-a2' })).toEqual([]);
     expect(await add(...jobs.map((job) => ({ ...job, replace: true })))).toEqual([false, false, false]);
     expect(await add(...keyed('a1 a2 a3'))).toEqual([false, false, true]);
     await disrupt(world);
     expect(await runAll()).toBe('a3');
     expect(await add(...keyed('a1 a2', { replace: true }))).toEqual([true, true]);
+  });
+
+  it.each(['waiting', 'active'])('the abort of a job that is %s supersedes the failure of its id', async (state) => {
+    await using world = await createWorld(1);
+    const { add, fetchOne, acknowledge, request } = stepsOf(world);
+    await add({ value: 'old', id: 'a' });
+    await acknowledge(await fetchOne(), reject);
+    await add({ value: 'new', id: 'a', keepMs: day });
+    const job = state === 'active' ? await fetchOne() : undefined;
+    await request('abort', { id: 'a' });
+    if (job !== undefined) await acknowledge(job, release);
+    await disrupt(world);
+    expect(await request('retry', { state: 'failed' })).toMatchObject({ changed: 0, skipped: 1 });
   });
 
   it('the job of a transaction supersedes a failure from before its commit', async () => {
@@ -80,7 +93,8 @@ describe('an abort', () => {
       world.failOver();
       expect(await get('a1')).toMatchObject(cancelled);
       expect(await request('abort', { id: 'a1' })).toMatchObject({ changed: 0, skipped: 1 });
-      expect(await request('watch')).toEqual({ aborted: [job.offset] });
+      const share = await world.share();
+      expect(['worker', 'other'].map((member) => share.cancelledOffsets?.(member, []))).toEqual([[job.offset], []]);
       expect(await request('list', { state: 'active' })).toMatchObject({ jobs: [] });
       expect(await runAll()).toBe('');
       const { deliveries } = await world.share();
@@ -106,15 +120,25 @@ describe('an abort', () => {
     expect(await get('a')).toMatchObject({ value: 'new', state: 'cancelled' });
   });
 
-  it('wakes a watch, and frees the id for a job that starts after the lease', async () => {
+  it.each([0, day])('is reported to a worker that has completed the job, with keepMs %i', async (keepMs) => {
+    await using world = await createWorld(1);
+    const { add, fetchOne, acknowledge, request } = stepsOf(world);
+    await add({ value: 'a', id: 'a', keepMs }, { value: 'b', keepMs });
+    const [first, second] = [await fetchOne(), await fetchOne()];
+    await request('abort', { id: 'a' });
+    for (const job of [first, second]) await acknowledge(job, accept);
+    if (keepMs > 0) world.failOver();
+    await request('describe');
+    const both = { firstOffset: first.offset, lastOffset: second.offset, acknowledgeTypes: [accept] };
+    expect((await world.share()).cancelledOffsets?.('worker', [both])).toEqual([first.offset]);
+  });
+
+  it('frees the id for a job that starts after the lease', async () => {
     await using world = await createWorld(1);
     const { add, fetchOne, acknowledge, request, runAll } = stepsOf(world);
     await add({ value: 'old', id: 'a' });
     const job = await fetchOne();
-    const watching = world.request('watch');
-    await world.clock.advance(1000);
     await request('abort', { id: 'a' });
-    expect(await watching).toEqual({ aborted: [job.offset] });
     expect(await add({ value: 'new', id: 'a' })).toEqual([true]);
     expect(await runAll()).toBe('');
     await acknowledge(job, release);
@@ -135,16 +159,6 @@ describe('an abort', () => {
   });
 });
 
-it('a watch holds up neither a shutdown nor a change of the leader', async () => {
-  await using world = await createWorld(1);
-  await stepsOf(world).request('describe');
-  expect(await world.request('watch', { hurried: Promise.resolve() })).toEqual({ aborted: [] });
-  const watching = world.request('watch');
-  await world.clock.advance(100);
-  world.failOver();
-  await expect(watching).rejects.toThrow('NOT_LEADER_OR_FOLLOWER');
-});
-
 it.each(['active', 'failed'])(
   'a repeated pair of replacements ends with the later one, although that is %s',
   async (state) => {
@@ -158,6 +172,24 @@ it.each(['active', 'failed'])(
     expect(await get('a')).toMatchObject({ value: 'second', state: 'waiting' });
   },
 );
+
+it('an add id repeats only an add of the same id', async () => {
+  await using world = await createWorld(1);
+  const jobs = ['a', 'b', 'a'].map((id) => ({ value: id, id, addId: 'request', replace: true }));
+  expect(await stepsOf(world).add(...jobs)).toEqual([true, true, false]);
+});
+
+it('a failed job keeps its id only for its keepMs', async () => {
+  await using world = await createWorld(1);
+  const { add, fetchOne, acknowledge, request } = stepsOf(world);
+  const job = { value: 'a', id: 'a', keepMs: 5000, keepId: true };
+  await add(job);
+  await acknowledge(await fetchOne(), reject);
+  for (const isIdKept of [true, false]) {
+    await world.clock.advance(3000);
+    expect([await request('get', { id: 'a' }), await add(job)]).toMatchObject([{ jobs: [{ isIdKept }] }, [!isIdKept]]);
+  }
+});
 
 it('jobs that keep their id fill the queue instead of being evicted, until they expire', async () => {
   await using world = await createWorld(1, {

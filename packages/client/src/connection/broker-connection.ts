@@ -1,11 +1,9 @@
 import {
   type Api,
-  allQueueActions,
   apis,
   createProtocolClient,
   errorCodes,
   KafkaError,
-  manageQueue,
   type ProtocolClient,
   type RequestInputOf,
   type ResponseOf,
@@ -403,13 +401,8 @@ export class BrokerConnection implements WatchedConnection {
   }
 }
 
-/** The longest time for which a leader holds a `watch` of ManageQueue. */
-export const queueWatchMs = 4000;
-
 function waitOf({ key }: Api, request: unknown): PendingCall['waitMs'] {
   if (key === apis.joinGroup.key || key === apis.syncGroup.key) return 'rebalance';
-  if (key === manageQueue.key)
-    return allQueueActions[(request as { readonly action: number }).action] === 'watch' ? queueWatchMs : 0;
   const isFetch = key === apis.fetch.key || key === apis.shareFetch.key;
   return isFetch ? ((request as { readonly maxWaitMs?: number }).maxWaitMs ?? 0) : 0;
 }

@@ -14,7 +14,7 @@ export function signalIn(
   settings: Settings,
   method: string,
   extra: readonly unknown[],
-  otherOption?: string,
+  otherOptions: readonly string[] = [],
 ): AbortSignal | undefined {
   const [options, ...rest] = withoutIteration(extra);
   const report = (message: string): void => warnOrRefuse(settings, invalid(message), 'SB_IGNORED_ARGUMENT');
@@ -26,28 +26,38 @@ export function signalIn(
   }
   refuseKey(`${method} of a queue does not select by key`, options);
   const { signal, ...others } = options as { readonly signal?: unknown };
-  const known = otherOption === undefined ? 'its only option is signal' : `its options are signal and ${otherOption}`;
+  const known =
+    otherOptions.length === 0
+      ? 'its only option is signal'
+      : `its options are ${['signal', ...otherOptions.slice(0, -1)].join(', ')} and ${otherOptions.at(-1)}`;
   for (const name of namesIn(others)) report(`${method} has no option ${name}; ${known}`);
   if (signal === undefined || is.signal[0](signal)) return signal as AbortSignal | undefined;
   report(`signal of ${method} is ${showValue(signal)}; it must be ${is.signal[1]}`);
   return undefined;
 }
 
-/** Like {@link signalIn}, for a call with one further option. @throws ClientError `CLIENT_INVALID` */
-export function signalAndOptionIn<Value>(
+/** Like {@link signalIn}, for a call with further options. @throws ClientError `CLIENT_INVALID` */
+export function optionsIn<Options extends { readonly signal?: AbortSignal | undefined }>(
   settings: Settings,
   method: string,
   extra: readonly unknown[],
-  [name, rule]: readonly [string, Rule],
-): readonly [AbortSignal | undefined, Value | undefined] {
-  const [options, ...rest] = extra;
-  const value: unknown = isObject(options) ? Reflect.get(options, name) : undefined;
-  // An AbortController is a valid argument, and its `abort` is a method.
-  if (!isObject(options) || value === undefined || typeof value === 'function')
-    return [signalIn(settings, method, extra, name), undefined];
-  check(`${name} of ${method}`, value, rule);
-  const others = { ...options, signal: Reflect.get(options, 'signal'), [name]: undefined };
-  return [signalIn({ strict: true }, method, [others, ...rest], name), value as Value];
+  rules: Readonly<Record<Exclude<keyof Options, 'signal'>, Rule>>,
+): Options {
+  const [first, ...rest] = extra;
+  const options: object = isObject(first) ? first : {};
+  const found: Record<string, unknown> = {};
+  for (const [name, rule] of Object.entries<Rule>(rules)) {
+    const value: unknown = Reflect.get(options, name);
+    // An AbortController is a valid argument, and its `abort` is a method.
+    if (value === undefined || typeof value === 'function') continue;
+    check(`${name} of ${method}`, value, rule);
+    found[name] = value;
+  }
+  const names = Object.keys(rules);
+  if (Object.keys(found).length === 0) return { signal: signalIn(settings, method, extra, names) } as Options;
+  const others = Object.fromEntries(Object.entries(options).filter(([name]) => !(name in found)));
+  others['signal'] = Reflect.get(options, 'signal');
+  return { ...found, signal: signalIn({ strict: true }, method, [others, ...rest], names) } as Options;
 }
 
 /** Reports the arguments that a call ignores. @param rule - such as `pause takes no argument` */

@@ -27,14 +27,7 @@ import { type ClientError, invalid, isTopicMissing } from '../support/errors/cli
 import { check } from '../support/options/schemas.ts';
 import { warnOrRefuse } from '../support/options/strict.ts';
 import { awaitEnd } from './await-job.ts';
-import {
-  abortable,
-  checkClearArguments,
-  reportExtra,
-  retryOptionsIn,
-  signalAndOptionIn,
-  signalIn,
-} from './call-options.ts';
+import { abortable, checkClearArguments, optionsIn, reportExtra, retryOptionsIn, signalIn } from './call-options.ts';
 import type { CallOrder } from './call-order.ts';
 import type { DeferredAdd, ExpectedJobs } from './expected-jobs.ts';
 import { JobData } from './job-data.ts';
@@ -48,6 +41,7 @@ import type {
   AddedJob,
   AddOptions,
   BackoffOptions,
+  CancelJobOptions,
   ExactFailedJob,
   ExactJobStatus,
   ExactQueuedJob,
@@ -128,12 +122,19 @@ export class ClusterQueue implements QueueWithResults {
       defaults: this.#defaults,
     });
     registerQueue(this, this.#prepareForTransaction.bind(this));
-    registerSelectable(this, { calls: this.#calls, toJob: (stored) => this.#toJob(stored) });
+    registerSelectable(this, { key, calls: this.#calls, toJob: (stored) => this.#toJob(stored) });
   }
 
   /** Read by the outbox, whose relay may have another client. */
-  get creationOptions(): QueueOptions<never, unknown> | undefined {
+  get newQueueOptions(): QueueOptions<never, unknown> | undefined {
     return this.#dependencies.creationOptions();
+  }
+
+  /** Only the outbox of 0.3.0 reads this name, at each add. It would ignore `keepId`, and let a job run twice. */
+  get creationOptions(): QueueOptions<never, unknown> | undefined {
+    if (this.keepId)
+      throw invalid(`the queue ${this.name} has keepId, which @streambus/outbox 0.3.0 ignores; upgrade it`);
+    return this.newQueueOptions;
   }
 
   add(data: unknown, options?: AddOptions, extra?: unknown): Promise<AddedJob> {
@@ -182,14 +183,14 @@ export class ClusterQueue implements QueueWithResults {
     if (link !== this.#dependencies.link)
       throw invalid(`the queue ${this.name} belongs to another client; open it with the client of the transaction`);
     checkAddArguments(data, options, extra);
-    const { id, signal, keepMs, replace } = options ?? {};
+    const { id, addId, signal, keepMs, replace } = options ?? {};
     if (signal !== undefined)
       throw invalid('add of a transaction has no option signal; throw to abort the transaction');
     const record = Promise.all([this.#toRecord(data, options ?? {}), ensure()]).then(([encoded]) => encoded);
-    const confirm: PreparedJob['confirm'] = async (sent) => {
+    const confirm: PreparedJob['confirm'] = async (sent, transaction) => {
       try {
         const stored = await sent;
-        this.expectJob({ id, keepMs, replace, position: jobRef(stored.partition, stored.offset) });
+        this.expectJob({ id, addId, keepMs, replace, transaction, position: jobRef(stored.partition, stored.offset) });
         return { id: sender.confirm(id, stored).id };
       } catch (thrown) {
         // The next transaction creates the queue again.
@@ -213,38 +214,32 @@ export class ClusterQueue implements QueueWithResults {
 
   async cancel(id: string, ...rest: unknown[]): Promise<'cancelled' | 'active' | 'not-found'> {
     const { settings } = this.#dependencies.link;
-    const [signal, abort] = signalAndOptionIn<boolean>(settings, 'cancel', rest, ['abort', is.boolean]);
-    if (abort) return await this.#calls.callInOrder(id, 'abort', abortNamedJob, signal);
-    return await this.#calls.callInOrder(id, 'cancel', cancelNamedJob, signal);
+    const options = optionsIn<CancelJobOptions>(settings, 'cancel', rest, { abort: is.boolean, addId: jobKey });
+    if (options.abort) return await this.#calls.callInOrder(id, 'abort', abortNamedJob, options);
+    return await this.#calls.callInOrder(id, 'cancel', cancelNamedJob, options);
   }
 
   async promote(id: string, ...rest: unknown[]): Promise<'promoted' | 'not-found'> {
-    const signal = this.#signalIn('promote', rest);
-    return await this.#calls.callInOrder(id, 'promote', promoteNamedJob, signal);
+    return await this.#calls.callInOrder(id, 'promote', promoteNamedJob, this.#jobOptionsIn('promote', rest));
   }
 
   get(id: string, options?: GetJobOptions): Promise<ExactJobStatus | undefined>;
   get(id: string): Promise<ExactQueuedJob | undefined>;
   async get(id: string, ...rest: unknown[]): Promise<ExactJobStatus | undefined> {
-    const [signal, addId] = signalAndOptionIn<string>(this.#dependencies.link.settings, 'get', rest, ['addId', jobKey]);
-    const stored = await this.#get(id, { signal, addId });
+    const stored = await this.#get(id, this.#jobOptionsIn('get', rest));
     return stored && this.#toJob(stored);
   }
 
-  #get(id: string, { signal, addId }: GetJobOptions): Promise<StoredJob | undefined> {
-    return this.#calls.callInOrder(
-      id,
-      'get',
-      (transport, name, job) => getNamedJob(transport, name, job, addId),
-      signal,
-    );
+  #get(id: string, options: GetJobOptions): Promise<StoredJob | undefined> {
+    return this.#calls.callInOrder(id, 'get', getNamedJob, options);
   }
 
   async result(id: string, options: ResultOptions = {}): Promise<unknown> {
     check('the id of result', id, is.nonEmptyString);
     const own = readResultOptions(options);
     const { link, expected } = this.#dependencies;
-    const awaited = { queue: this.name, id, expected: expected.get(id), read: () => this.#get(id, own) };
+    const read = (addId: string | undefined) => this.#get(id, { signal: own.signal, addId });
+    const awaited = { queue: this.name, id, expected: expected.get(id), read };
     return await abortable(own.signal, `result of the queue ${this.name}`, 'rejected', async () => {
       await checkJobFeature(this.#dependencies, this.name, 'result');
       return resultOf(this.#toJob(await awaitEnd(link.ports.clock, awaited, own)), id, this.name);
@@ -375,6 +370,10 @@ export class ClusterQueue implements QueueWithResults {
 
   #signalIn(method: string, rest: readonly unknown[]): AbortSignal | undefined {
     return rest.length === 0 ? undefined : signalIn(this.#dependencies.link.settings, method, rest);
+  }
+
+  #jobOptionsIn(method: string, rest: readonly unknown[]): GetJobOptions {
+    return optionsIn<GetJobOptions>(this.#dependencies.link.settings, method, rest, { addId: jobKey });
   }
 
   #reportExtra(extra: readonly unknown[], rule: string): void {

@@ -1,7 +1,6 @@
-import { jobHeaders } from '@streambus/kafka';
 import type { Clock } from '@streambus/runtime';
 import type { StoredJob } from '../admin/operations/jobs.ts';
-import { lastHeader } from './job-headers.ts';
+import type { TransactionScope } from '../producer/transactions/transactional-jobs.ts';
 
 /** An add whose job does not exist yet, and never will after a rollback, or if its id is taken by then. */
 export interface DeferredAdd {
@@ -9,14 +8,15 @@ export interface DeferredAdd {
   readonly addId?: string | undefined;
   /** Names the job of a transaction, as in `@0-42`. */
   readonly position?: string | undefined;
+  readonly transaction?: TransactionScope | undefined;
   readonly replace?: boolean | undefined;
 }
 
 export interface ExpectedJob extends DeferredAdd {
   /** Unix time in milliseconds. */
   readonly sinceMs: number;
-  /** The ref of a job that had ended before the add. Unlike a time, it does not depend on the broker's clock. */
-  readonly earlierRef: string | undefined;
+  /** The ref of a job that had ended before the add took effect. Unlike a time, it needs no synchronized clocks. */
+  earlierRef: string | undefined;
   /** The ref of the last job that this client has seen ended. */
   endedRef: string | undefined;
 }
@@ -37,12 +37,12 @@ export class ExpectedJobs {
     return this.#byId.get(id);
   }
 
-  expect(id: string, { addId, position, replace }: DeferredAdd): void {
+  expect(id: string, { addId, position, transaction, replace }: DeferredAdd): void {
     const endedRef = this.#byId.get(id)?.endedRef;
     this.forget(id);
     const sinceMs = this.#clock.wallTimeMs();
     const [oldest = id] = this.#byId
-      .set(id, { addId, position, replace, sinceMs, earlierRef: endedRef, endedRef })
+      .set(id, { addId, position, transaction, replace, sinceMs, earlierRef: endedRef, endedRef })
       .keys();
     if (this.#byId.size > maxExpected) this.forget(oldest);
   }
@@ -62,13 +62,16 @@ export class ExpectedJobs {
 export function classifyJob(job: StoredJob, expected: ExpectedJob): 'own' | 'earlier' | 'unknown' {
   const { addId, position, replace, sinceMs, earlierRef } = expected;
   if (position === undefined ? job.addId === addId : job.ref.startsWith(`${position}-`)) return 'own';
-  if (!replace && keepsId(job) && endOf(job) !== undefined) return 'own';
+  if (!replace && job.isIdKept) return 'own';
   const timeMs = replace ? job.addedMs : (endOf(job) ?? Number.POSITIVE_INFINITY);
   return job.ref === earlierRef || timeMs <= sinceMs ? 'earlier' : 'unknown';
 }
 
-export function keepsId(job: StoredJob): boolean {
-  return job.cancelledMs === undefined && lastHeader(job, jobHeaders.keepId) === 'true';
+/** Remembers a job that has ended. While the transaction of an add is open, that is an earlier one. */
+export function noteEnd(job: StoredJob, expected: ExpectedJob | undefined): void {
+  if (expected === undefined) return;
+  expected.endedRef = job.ref;
+  if (expected.transaction?.isOpen) expected.earlierRef = job.ref;
 }
 
 export function endOf(job: StoredJob): number | undefined {

@@ -9,7 +9,6 @@ import { type Topic, topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { NonRetryableError, RetryAfter } from '../support/errors/handler-errors.ts';
 import { isThenable, messageOf } from '../support/options/callbacks.ts';
-import { CancellationWatch } from './cancellation-watch.ts';
 import type { JobData } from './job-data.ts';
 import { encodeFailure } from './job-failure.ts';
 import {
@@ -57,19 +56,16 @@ export class JobProcessor implements Processor {
   readonly #dependencies: JobProcessorDependencies;
   readonly #host: ProcessorHost;
   readonly #topic: Topic;
-  readonly #cancellations: CancellationWatch;
   readonly #wantsNotices = wantsUpgradeNotices();
 
   constructor(dependencies: JobProcessorDependencies, host: ProcessorHost) {
     this.#dependencies = dependencies;
     this.#host = host;
     this.#topic = topic(dependencies.queue);
-    this.#cancellations = new CancellationWatch(dependencies.runner.link, host.worker.inProgress, host.abandoned);
   }
 
   async process(delivery: Delivery): Promise<void> {
     const job = this.#toJob(delivery);
-    this.#cancellations.start();
     let isDecoded = false;
     let attempt: ProgressAttempt | undefined;
     try {
@@ -166,8 +162,11 @@ export class JobProcessor implements Processor {
   #complete(delivery: Delivery, job: StartedJob, result: unknown): void {
     const { onCompleted, runner } = this.#dependencies;
     if (onCompleted === undefined) delivery.complete();
-    // The worker reports an acknowledgement that fails.
-    else runner.callbacks.call('onCompleted', () => onCompleted(job, result), delivery.accept());
+    else {
+      // The confirmation tells whether the job was cancelled. The worker reports an acknowledgement that fails.
+      const notify = () => (delivery.cancellation ? undefined : onCompleted(job, result));
+      runner.callbacks.call('onCompleted', notify, delivery.accept());
+    }
   }
 
   #fail(delivery: Delivery, job: StartedJob, thrown: unknown, isInvalid: boolean): void {

@@ -12,14 +12,15 @@ import {
 } from '../admin/operations/select-jobs.ts';
 import { invalid } from '../support/errors/client-error.ts';
 import { check, optional, required } from '../support/options/schemas.ts';
+import { abortable } from './call-options.ts';
 import type { ExactJobStatus, Queue, QueueCallOptions } from './queue.ts';
 import type { QueueCalls } from './queue-calls.ts';
 import { define, jobKey, time } from './queue-options.ts';
 
 /** Options of {@link countJobs}. */
 export interface CountJobsOptions extends QueueCallOptions {
-  /** Selects the jobs with this key. Default: all jobs, whatever the `key` of the queue object is. */
-  readonly key?: string | undefined;
+  /** Default: the `key` of the queue object, or else all jobs. `undefined` is refused, so a missing tenant selects nothing. */
+  readonly key?: string;
 }
 
 /** Options of {@link listJobs}. */
@@ -42,17 +43,17 @@ export interface JobPage<Data = unknown, Result = unknown, Progress = unknown> {
 }
 
 /** The conditions of {@link removeJobs}. One that is present must not be `undefined`, which would select every job. */
-export interface RemoveJobsOptions {
+export interface RemoveJobsOptions extends CountJobsOptions {
   /** Unfinished or finished states, not both. If `active` is among them, all are cancelled as by `cancel` with `abort`. */
   readonly state: SelectableJobState | readonly SelectableJobState[];
-  readonly key?: string;
-  /** Selects only the job that `get` returns for this id. */
+  /** Selects by id, among the jobs in `state`. Of the failures of an id, it selects the last, unless that is superseded. */
   readonly id?: string;
   /** Selects the finished jobs that ended before this time: a date, or Unix time in milliseconds. */
   readonly before?: Date | number;
 }
 
 interface SelectableQueue {
+  readonly key: string | undefined;
   readonly calls: QueueCalls;
   toJob(stored: StoredJob): ExactJobStatus;
 }
@@ -69,14 +70,24 @@ function partsOf(method: string, queue: object): SelectableQueue {
   throw invalid(`the queue of ${method} is ${showValue(queue)}; it must be a result of cluster.queue`);
 }
 
+/** A condition whose value is missing would select the jobs of every tenant. */
+function refuseUndefined(method: string, options: object, conditions: readonly string[]): void {
+  check(`the options of ${method}`, options, is.object);
+  const name = conditions.find((each) => each in options && Reflect.get(options, each) === undefined);
+  if (name !== undefined)
+    throw invalid(`${name} of ${method} is undefined; to select jobs without that condition, leave it out`);
+}
+
+type Parsed<Options> = Omit<Options, 'key'> & { readonly key?: string | undefined };
+
 const isState = (value: unknown): boolean => allJobStates.some((state) => state === value);
 const states: Rule = [
   (value) => (Array.isArray(value) ? value.length > 0 && value.every(isState) : isState(value)),
   `one of ${allJobStates.join(', ')}, or an array of some`,
 ];
 const counting = () => ({ key: optional<string>(jobKey), signal: optional<AbortSignal>(is.signal) });
-const readCount = define<CountJobsOptions>('countJobs', () => z.object(counting()));
-const readList = define<ListJobsOptions>('listJobs', () =>
+const readCount = define<Parsed<CountJobsOptions>>('countJobs', () => z.object(counting()));
+const readList = define<Parsed<ListJobsOptions>>('listJobs', () =>
   z.object({
     ...counting(),
     state: optional<ListJobsOptions['state']>(states),
@@ -84,11 +95,11 @@ const readList = define<ListJobsOptions>('listJobs', () =>
     cursor: optional<string>(is.nonEmptyString),
   }),
 );
-type Removal = Omit<JobRemoval, 'beforeMs'> & { readonly before?: Date | number | undefined };
+type Removal = Omit<JobRemoval, 'beforeMs'> & QueueCallOptions & { readonly before?: Date | number | undefined };
 const readRemove = define<Removal>('removeJobs', () =>
   z.object({
     state: required<RemoveJobsOptions['state']>(states),
-    key: optional<string>(jobKey),
+    ...counting(),
     id: optional<string>(is.nonEmptyString),
     before: optional<Date | number>(time),
   }),
@@ -104,8 +115,10 @@ export async function listJobs<Input, Output, Result, Progress>(
   queue: Queue<Input, Output, Result, Progress>,
   options: ListJobsOptions = {},
 ): Promise<JobPage<Input, Result, Progress>> {
-  const { calls, toJob } = partsOf('listJobs', queue);
-  const { signal, ...query } = readList(options);
+  const { calls, toJob, key: defaultKey } = partsOf('listJobs', queue);
+  refuseUndefined('listJobs', options, ['key']);
+  const { signal, key = defaultKey, ...rest } = readList(options);
+  const query = { ...rest, key };
   const page = await calls.readState('list the jobs of', (transport) => pageJobs(transport, queue.name, query), signal);
   // Queues are untyped internally.
   return { ...page, jobs: page.jobs.map(toJob) } as JobPage<Input, Result, Progress>;
@@ -120,8 +133,9 @@ export async function countJobs<Input, Output, Result, Progress>(
   queue: Queue<Input, Output, Result, Progress>,
   options: CountJobsOptions = {},
 ): Promise<Readonly<Record<SelectableJobState, number>>> {
-  const { calls } = partsOf('countJobs', queue);
-  const { signal, key } = readCount(options);
+  const { calls, key: defaultKey } = partsOf('countJobs', queue);
+  refuseUndefined('countJobs', options, ['key']);
+  const { signal, key = defaultKey } = readCount(options);
   return await calls.readState('count the jobs of', (transport) => count(transport, queue.name, { key }), signal);
 }
 
@@ -135,21 +149,20 @@ export async function removeJobs<Input, Output, Result, Progress>(
   queue: Queue<Input, Output, Result, Progress>,
   options: RemoveJobsOptions,
 ): Promise<number> {
-  const { calls } = partsOf('removeJobs', queue);
-  check('the options of removeJobs', options, is.object);
-  const own = readRemove(options);
-  for (const name of ['key', 'id', 'before'] as const)
-    if (name in options && own[name] === undefined)
-      throw invalid(`${name} of removeJobs is undefined; to remove jobs without that condition, leave it out`);
-  const { before, ...rest } = own;
-  const removal = { ...rest, beforeMs: typeof before === 'object' ? before.getTime() : before };
+  const { calls, key: defaultKey } = partsOf('removeJobs', queue);
+  refuseUndefined('removeJobs', options, ['key', 'id', 'before']);
+  const { signal, state, key = defaultKey, id, before } = readRemove(options);
+  const removal = { state, key, id, beforeMs: typeof before === 'object' ? before.getTime() : before };
   const { name } = queue;
-  if (own.id === undefined) return await calls.call('remove jobs of', (transport) => remove(transport, name, removal));
+  if (id === undefined)
+    return await abortable(signal, `removeJobs of the queue ${name}`, 'unknown', () =>
+      calls.call('remove jobs of', (transport) => remove(transport, name, removal), signal),
+    );
   const result = await calls.callInOrder(
-    own.id,
+    id,
     'remove',
     async (transport) => (await remove(transport, name, removal)) || 'not-found',
-    undefined,
+    { signal },
   );
   return result === 'not-found' ? 0 : 1;
 }

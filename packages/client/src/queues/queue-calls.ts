@@ -8,6 +8,7 @@ import { abortable } from './call-options.ts';
 import type { CallKind, CallOrder } from './call-order.ts';
 import type { QueueLookup } from './job-features.ts';
 import type { JobTransport } from './job-transport.ts';
+import type { GetJobOptions } from './queue.ts';
 
 export interface QueueCallsDependencies extends QueueLookup {
   readonly jobTransport: JobTransport;
@@ -28,10 +29,10 @@ export class QueueCalls {
     id: string,
     kind: CallKind,
     operation: (...target: Parameters<typeof getNamedJob>) => Promise<Result>,
-    signal: AbortSignal | undefined,
+    { signal, addId }: GetJobOptions,
   ): Promise<Result> {
     // Applications pass on the ids that their users send, so a guessed position must not reach a job with a random id.
-    const job = { id, isExact: true };
+    const job = { id, addId, isExact: true };
     const call = () =>
       this.callForJob(`${kind} a job of`, (transport) => operation(transport, this.#queue, job), signal);
     const what = `${kind} of the queue ${this.#queue}`;

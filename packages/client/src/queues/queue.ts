@@ -42,7 +42,7 @@ export interface QueueCallOptions {
 }
 
 /** Options of `queue.cancel`. */
-export interface CancelJobOptions extends QueueCallOptions {
+export interface CancelJobOptions extends GetJobOptions {
   /**
    * Also cancels an active job: its handler's `signal` is aborted with a `JobCancelledError`, and it is not retried. A job
    * with `keepMs` stays visible, with `cancelledAt`. It needs metadata level 19. Default false.
@@ -50,7 +50,7 @@ export interface CancelJobOptions extends QueueCallOptions {
   readonly abort?: boolean | undefined;
 }
 
-/** Options of `queue.get`. */
+/** Options of `queue.get` and `queue.promote`. */
 export interface GetJobOptions extends QueueCallOptions {
   /** Finds only the job of this add: what `outbox.add` has returned, or the option `addId` of another `add`. */
   readonly addId?: string | undefined;
@@ -352,7 +352,7 @@ export interface Queue<Input = unknown, Output = Input, Result = unknown, Progre
   cancel(id: string, options?: CancelJobOptions): Promise<'cancelled' | 'active' | 'not-found'>;
   cancel(id: string): Promise<'cancelled' | 'active' | 'not-found'>;
   /** Makes a delayed job due now. */
-  promote(id: string, options?: QueueCallOptions): Promise<'promoted' | 'not-found'>;
+  promote(id: string, options?: GetJobOptions): Promise<'promoted' | 'not-found'>;
   promote(id: string): Promise<'promoted' | 'not-found'>;
   /** The latest job with this id, if it is unfinished, has failed, or has completed within its `keepMs`. */
   get<Use extends string = 'call'>(

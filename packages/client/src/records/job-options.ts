@@ -32,7 +32,7 @@ export interface JobOptions {
    */
   readonly keepMs?: number | undefined;
   /**
-   * Keeps the `id` taken while the job is kept as completed or failed, so that adding it again does nothing, unless that has
+   * Keeps the `id` taken for `keepMs` after the job has completed or failed, so that adding it again does nothing, unless that has
    * `replace`. Such a job is never evicted, so it counts toward the limits of the queue.
    * It needs `keepMs` and metadata level 19. Default false.
    */
@@ -59,8 +59,8 @@ export interface AddOptions extends JobRetryOptions, JobOptions {
    */
   readonly id?: string | undefined;
   /**
-   * Names this add among all that use its `id`, for `get` and `result`: 1 to 255 bytes that are never used for another
-   * add, such as a UUID. Default: none; in the outbox, the id of the row.
+   * Names this add among all that use its `id`, for `get`, `result`, `cancel` and `promote`: 1 to 255 bytes that are never used for another
+   * add of that id, such as a UUID. Default: none; in the outbox, the id of the row.
    */
   readonly addId?: string | undefined;
   /** Runs the job after this many milliseconds at the earliest. */

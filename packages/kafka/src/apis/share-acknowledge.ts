@@ -95,6 +95,18 @@ export const shareAcknowledge = {
             },
             /** A StreamBus extension: the member no longer has these records. The other acknowledgements were applied. */
             lostOffsets: { type: 'array', versions: '0+', items: 'int64', tag: 10_001, tagged: '0+' },
+            /**
+             * A StreamBus extension for queues: the cancelled jobs that the member has, or has just acknowledged. To get
+             * only these, a member names the partition without acknowledgements.
+             */
+            cancelledOffsets: {
+              type: 'array',
+              versions: '0+',
+              items: 'int64',
+              tag: 10_003,
+              tagged: '0+',
+              optional: true,
+            },
           },
         },
       },

@@ -150,6 +150,15 @@ export const shareFetch = {
             lostOffsets: { type: 'array', versions: '0+', items: 'int64', tag: 10_001, tagged: '0+' },
             /** A StreamBus extension: a rate limit has counted these records as started, so none may wait in the member. */
             isRateLimited: { type: 'boolean', versions: '0+', tag: 10_002, tagged: '0+', default: false },
+            /** A StreamBus extension, as in ShareAcknowledge, for partitions with acknowledgements. */
+            cancelledOffsets: {
+              type: 'array',
+              versions: '0+',
+              items: 'int64',
+              tag: 10_003,
+              tagged: '0+',
+              optional: true,
+            },
           },
         },
       },
@@ -179,7 +188,7 @@ export const shareFetch = {
     hasJobFeatures: { type: 'boolean', versions: '0+', tag: 10_004, tagged: '0+', default: false, optional: true },
     /** A StreamBus extension: no partition of the session has records or an error, and the broker supports `watches`. */
     isIdle: { type: 'boolean', versions: '0+', tag: 10_005, tagged: '0+', default: false, optional: true },
-    /** A StreamBus extension, sent with `hasLeases`: queues support the action `watch` of ManageQueue. */
+    /** A StreamBus extension, sent with `hasLeases`: queues cancel active jobs, and report `cancelledOffsets`. */
     hasJobControl: { type: 'boolean', versions: '0+', tag: 10_006, tagged: '0+', default: false, optional: true },
   },
 } as const;

@@ -22,7 +22,7 @@ export const jobHeaders = {
   priority: 'streambus.job.priority',
   /** Names one add: 1 to 255 bytes. From metadata level 19 on, a repeat is dropped while the job is stored. */
   addId: 'streambus.job.add.id',
-  /** `true`: the id stays taken while the job is stored as completed or failed. It needs `id`, `keepMs` and level 19. */
+  /** `true`: the id stays taken for `keepMs` after the job has completed or failed. It needs `id`, `keepMs` and level 19. */
   keepId: 'streambus.job.keep.id',
   /** `true`: a run of a schedule does not start while another one is active. It needs `key` and level 19. */
   serial: 'streambus.job.serial',

@@ -22,14 +22,13 @@ export type QueueAction = (typeof queueActions)[number];
 
 /**
  * {@link queueActions}, and those of version 3. `page` lists jobs, the last added first, and `count` counts them. `abort`
- * cancels active jobs too, and keeps a cancelled job for its `keepMs`. With `watch`, a worker waits for such aborts.
+ * cancels active jobs too, and keeps a cancelled job for its `keepMs`.
  */
-export const allQueueActions: readonly [...typeof queueActions, 'page', 'count', 'abort', 'watch'] = [
+export const allQueueActions: readonly [...typeof queueActions, 'page', 'count', 'abort'] = [
   ...queueActions,
   'page',
   'count',
   'abort',
-  'watch',
 ];
 
 /** The states of a job that has not completed, by their number. `cancel` keeps no job. */
@@ -81,7 +80,7 @@ export const manageQueue = {
     beforeMs: { type: 'int64', versions: '1+', default: 0 },
     /** `id` names only the job that applications know by it: a position none that has an id, and an id no superseded failure. */
     isExact: { type: 'boolean', versions: '2+', default: false },
-    /** For `get` and changes: names the job with this `jobHeaders.addId`. It must have `id` too, unless that is null. */
+    /** For `get` and changes: names the job with this `jobHeaders.addId` and with `id`, or without one if that is null. */
     addId: { type: 'string', versions: '3+', nullable: '3+', default: null, optional: true },
     /** For `page`, `count` and changes: selects only jobs with this key. */
     key: { type: 'bytes', versions: '3+', nullable: '3+', default: null, optional: true },
@@ -91,8 +90,6 @@ export const manageQueue = {
     endedBeforeMs: { type: 'int64', versions: '3+', default: 9_007_199_254_740_991, optional: true },
     /** For `page`: the number of jobs to leave out. */
     skip: { type: 'int32', versions: '3+', default: 0, optional: true },
-    /** For `watch`: the `aborted` of the previous response. The leader waits up to 4 seconds for another one. */
-    aborted: { type: 'array', versions: '3+', items: 'int64', optional: true },
   },
   response: {
     errorCode: { type: 'int16', versions: '0+' },
@@ -129,8 +126,6 @@ export const manageQueue = {
     heldUntilMs: { type: 'int64', versions: '2+', default: 0 },
     /** For `page` and `count`: the number of jobs of the key or the partition in each of {@link allJobStates}. */
     totals: { type: 'array', versions: '3+', items: 'int64', optional: true },
-    /** For `watch`: the offsets of the cancelled jobs that workers still have. */
-    aborted: { type: 'array', versions: '3+', items: 'int64', optional: true },
     jobs: {
       type: 'array',
       versions: '0+',
@@ -172,6 +167,8 @@ export const manageQueue = {
         holds: { type: 'int8', versions: '2+', default: 0 },
         /** When the lease began that the job has, or with which it has ended; 0 if there is none, or it is unknown. */
         startedMs: { type: 'int64', versions: '3+', default: 0, optional: true },
+        /** The job has ended, and its id is still taken; see `jobHeaders.keepId`. */
+        isIdKept: { type: 'boolean', versions: '3+', default: false, optional: true },
       },
     },
     /** For `keys`: the largest backlog first. */

@@ -71,13 +71,17 @@ export class Callers {
       this.#history.violate('result', `the caller of ${name} (${way}) gets the result of ${result}`);
   }
 
-  #checkError({ name, way }: Plan, thrown: unknown, isSubstitute: (name: unknown) => boolean): void {
+  #checkError({ name, way, id, options }: Plan, thrown: unknown, isSubstitute: (name: unknown) => boolean): void {
     this.#history.note('no result', name);
     const { state, isReplaced } = this.#model.jobOf(name) ?? { state: 'in the outbox', isReplaced: false };
     // A relay that repeats earlier rows can replace a job before it adds it again.
     const hasNoResult =
       isReplaced || this.#model.jobsOf(name).length > 1 || ['failed', 'cancelled', 'gone'].includes(state);
-    if (!(thrown instanceof JobResultError && (hasNoResult || isSubstitute(thrown.job?.data))))
+    const isIdKept =
+      !options.replace &&
+      String(thrown).includes('(keepId)') &&
+      this.#model.jobs.some(({ plan, runs }) => plan.id === id && plan.options.keepId && runs > 0);
+    if (!(thrown instanceof JobResultError && (hasNoResult || isIdKept || isSubstitute(thrown.job?.data))))
       this.#history.violate('result', `the caller of ${name} (${way}), which is ${state}, gets ${thrown}`);
   }
 }

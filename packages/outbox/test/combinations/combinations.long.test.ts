@@ -10,7 +10,7 @@
  * - progress: no handler stays free while a job may start, and no call fails.
  * - state: calls return what the model has, also after a restart and after jobs were moved.
  * - result: with `addId`, a caller gets only its own outcome; without, none that was there before its add.
- * - abort: the signal of a cancelled job is aborted within a second, and no other one is.
+ * - abort: the signal of a cancelled job is aborted within a second, and no other one is; `onCompleted` never gets it.
  */
 import { hasPostgres, type PostgresServer, startPostgres } from '@streambus-testing/harness';
 import { beforeAll, describe, expect, it, vi } from 'vitest';

@@ -113,10 +113,7 @@ export class Model {
       if (job.isReplaced || !isKept(job)) job.state = 'gone';
       return;
     }
-    if (outcome === 'success' || (outcome === 'failure' && !job.isReplaced)) {
-      for (const other of this.#withId(job.plan.id))
-        if (other.state === 'failed' && other.admittedAt < job.admittedAt) other.isSuperseded = true;
-    }
+    if (outcome === 'success' || (outcome === 'failure' && !job.isReplaced)) this.#supersedeFailures(job);
     const next = { success: isKept(job) ? 'completed' : 'gone', backoff: 'delayed', failure: 'failed' } as const;
     job.state = job.isReplaced ? 'gone' : next[outcome];
   }
@@ -137,7 +134,10 @@ export class Model {
   /** Cancels the unfinished jobs that match. @returns their number */
   abort(matches: (plan: Plan) => boolean): number {
     const found = this.jobs.filter((job) => isUnfinished(job) && matches(job.plan));
-    for (const job of found) job.state = job.isRunning || isKept(job) ? 'cancelled' : 'gone';
+    for (const job of found) {
+      job.state = job.isRunning || isKept(job) ? 'cancelled' : 'gone';
+      this.#supersedeFailures(job);
+    }
     return found.length;
   }
 
@@ -160,6 +160,11 @@ export class Model {
 
   #withId(id: string | undefined): Job[] {
     return id === undefined ? [] : this.select().filter(({ plan }) => plan.id === id);
+  }
+
+  #supersedeFailures(job: Job): void {
+    for (const other of this.#withId(job.plan.id))
+      if (other.state === 'failed' && other.admittedAt < job.admittedAt) other.isSuperseded = true;
   }
 
   /** Another job takes the id of this one. */

@@ -92,9 +92,16 @@ const controlSteps = {
     const found = anyOf(application, model.select(pick(random, ['active', 'active', 'waiting', 'delayed'])));
     if (found === undefined) return;
     history.note('abort the id of', found.job.plan.name);
+    history.compare(
+      'cancel of another add',
+      await queue.cancel(found.id, { abort: true, addId: 'other' }),
+      'not-found',
+    );
     model.abort(({ id }) => id === found.id);
     const deadline = world.sleep(1000);
     history.compare('cancel with abort', await queue.cancel(found.id, { abort: true }), 'cancelled');
+    // The handler may end before its worker has learned of the abort.
+    if (random.below(3) === 0) workers.handlers.get(found.job)?.finish();
     await deadline;
     workers.checkSignals();
   },

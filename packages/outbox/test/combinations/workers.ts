@@ -33,6 +33,8 @@ export class Workers {
   readonly #history: History;
   /** Jobs that must be on their way to another worker, with the job that started before them. */
   readonly #overtaken = new Map<Job, Job>();
+  /** The names of the jobs whose last run was cancelled. */
+  readonly #endedCancelled = new Set<string>();
   /** The workers that have existed during this step. */
   #recent: Worker[] = [];
 
@@ -50,7 +52,10 @@ export class Workers {
     const worker = { options, cluster: this.#world.connect() };
     this.#workers.push(worker);
     this.#recent.push(worker);
-    await queueOf(worker.cluster).work({ ...options, onError() {} }, ({ data }, { signal }) =>
+    const onCompleted = ({ data }: { readonly data: string }): void => {
+      if (this.#endedCancelled.has(data)) this.#history.violate('abort', `onCompleted got the cancelled job ${data}`);
+    };
+    await queueOf(worker.cluster).work({ ...options, onCompleted, onError() {} }, ({ data }, { signal }) =>
       this.#handle(worker, data, signal),
     ).ready;
   }
@@ -101,6 +106,7 @@ export class Workers {
     this.handlers.delete(job);
     const outcome = job.runs === 1 ? job.plan.outcome : 'success';
     this.#history.note(job.isReplaced ? 'end of a replaced job' : `end when ${job.state}`, name, outcome);
+    this.#endedCancelled[job.state === 'cancelled' ? 'add' : 'delete'](name);
     this.#model.end(job, outcome);
     if (outcome === 'success') return name;
     throw outcome === 'failure' ? new NonRetryableError(name) : new Error(name);

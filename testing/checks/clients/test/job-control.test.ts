@@ -36,6 +36,21 @@ it('lists, counts and removes the jobs of one key', async () => {
   expect([await remove({ before: new Date(0) }), await remove({ before: broker.now() + hourMs })]).toEqual([0, 2]);
 });
 
+it('reaches neither another tenant nor another add by mistake', async () => {
+  const { cluster } = await startJobBroker();
+  const [all, acme] = [cluster.queue('imports'), cluster.queue('imports', { key: 'acme' })];
+  await Promise.all([acme.add(1), all.add(2, { id: 'b', addId: 'own', key: 'globex', delayMs: hourMs })]);
+  for (const select of [listJobs, countJobs])
+    await expect(select(all, { key: undefined } as never)).rejects.toThrow('is undefined');
+  expect([(await listJobs(acme)).total, await countJobs(acme)]).toEqual([1, { ...none, waiting: 1 }]);
+  await expect(removeJobs(all, { state: 'waiting', signal: AbortSignal.abort() })).rejects.toThrow('aborted');
+  expect(await removeJobs(acme, { state: ['waiting', 'delayed'] })).toBe(1);
+  const change = (addId: string) =>
+    Promise.all([all.promote('b', { addId }), all.cancel('b', { addId }), all.cancel('b', { addId, abort: true })]);
+  expect(await change('other')).toEqual(['not-found', 'not-found', 'not-found']);
+  expect(await change('own')).toEqual(['promoted', 'cancelled', 'not-found']);
+});
+
 it('merges the pages of several partitions, while jobs are added', async () => {
   const { cluster } = await startJobBroker();
   const queue = cluster.queue<number>('imports', { partitions: 3 });
@@ -77,6 +92,21 @@ it('aborts the handler of a cancelled job, shows the job, and continues with its
   expect(await (await queue.get('slow'))?.delete?.()).toBe('deleted');
 });
 
+it('calls onCompleted for no cancelled job, and lets advanceTime end kept jobs and ids', async () => {
+  const { broker, cluster } = await startJobBroker();
+  const queue = cluster.queue('reports', { ...kept, keepId: true });
+  for (const id of ['late', 'done']) await queue.add(null, { id });
+  const onCompleted = vi.fn();
+  const worker = queue.work({ onCompleted }, ({ id }) => id === 'late' && queue.cancel(id, { abort: true }));
+  await drain(broker, queue);
+  await worker.close();
+  expect(onCompleted.mock.calls).toMatchObject([[{ id: 'done' }, false]]);
+  expect(await queue.add(null, { id: 'done' })).toMatchObject({ added: false });
+  await broker.advanceTime(hourMs + 1000);
+  expect([await countJobs(queue), await listJobs(queue)]).toMatchObject([none, { jobs: [] }]);
+  expect(await queue.add(null, { id: 'done' })).toMatchObject({ added: true });
+});
+
 it('tells the adds of one id apart, and keeps an id taken', async () => {
   const { cluster } = await startJobBroker();
   const queue = cluster.queue('reports', kept);
@@ -88,6 +118,7 @@ it('tells the adds of one id apart, and keeps an id taken', async () => {
   ]);
   const { result } = await cluster.transaction('orders', async (transaction) => {
     await transaction.add(queue, 2, { id: 'a', keepId: true });
+    await expect(queue.result('a')).rejects.toMatchObject({ code: 'JOB_NOT_FOUND' });
     const result = queue.result('a', { waitForJobMs: hourMs });
     expect(await queue.get('a')).toMatchObject({ result: 1 });
     return { result };

@@ -270,7 +270,11 @@ await misuse('@streambus/client', {
       'connect().admin.addAccessRules(rules[0].*: null)',
     ],
     'removes the quota': ['connect().admin.setQuotas(changes.*: null)'],
-    'a condition that is undefined is refused, since it would remove every job': ['removeJobs(options.*: undefined)'],
+    'a condition that is undefined is refused, since it would select every job': [
+      'removeJobs(options.*: undefined)',
+      'listJobs(options.key: undefined)',
+      'countJobs(options.key: undefined)',
+    ],
     'the broker knows the ids, and names this one': ['connect().admin.reassign(partitions[0].replicas[0]: -1)'],
     'a string is an address, as for connect': ['ShareConsumer(options.brokers: a string)'],
   },

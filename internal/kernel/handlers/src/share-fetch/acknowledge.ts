@@ -18,6 +18,8 @@ export interface AcknowledgingMember {
   /** Whether the request announces that it renews locks. */
   readonly renews: boolean;
   readonly readsLostOffsets?: boolean;
+  /** Whether a partition without acknowledgements is a poll for cancelled jobs. Otherwise it is only fetched. */
+  readonly polls?: boolean;
 }
 
 /** The acknowledgements for one topic in a request. */
@@ -37,6 +39,7 @@ export interface Acknowledged {
   readonly error: ErrorName;
   readonly message: string | null;
   readonly lostOffsets?: readonly number[];
+  readonly cancelledOffsets?: readonly number[];
 }
 
 /**
@@ -58,8 +61,7 @@ export function acknowledgeAll(
         : services.authorizer.allows(context, 'read', 'topic', topic)
           ? undefined
           : 'TOPIC_AUTHORIZATION_FAILED';
-    // Partitions without acknowledgements are only fetched.
-    const named = partitions.filter(({ acknowledgementBatches }) => acknowledgementBatches.length > 0);
+    const named = partitions.filter(({ acknowledgementBatches }) => member.polls || acknowledgementBatches.length > 0);
     return named.map(async ({ partitionIndex, acknowledgementBatches }): Promise<Acknowledged> => {
       const partition = { topicId, partition: partitionIndex };
       if (refusal !== undefined || topic === undefined) {
@@ -76,7 +78,7 @@ async function acknowledge(
   partition: SessionPartition,
   topic: string,
   acknowledgements: readonly Acknowledgement[],
-): Promise<Pick<Acknowledged, 'error' | 'message' | 'lostOffsets'>> {
+): Promise<Omit<Acknowledged, 'partition' | 'topic'>> {
   const { clock, sharePartitions, groupSettings } = services;
   if (!areValid(acknowledgements, renews)) return { error: 'INVALID_REQUEST', message: null };
   const problem = acknowledgements.map(problemOfExtensions).find((each) => each !== undefined);
@@ -99,10 +101,10 @@ async function acknowledge(
       message: 'a record is not acquired by this member: its lock has ended, or it was acknowledged before',
     };
   }
-  const storeError = await storeChange(share, services);
-  return storeError === undefined
-    ? { error: 'NONE', message: null, lostOffsets: lostOffsets ?? [] }
-    : { error: storeError, message: 'the acknowledgement may not be stored' };
+  const storeError = acknowledgements.length > 0 ? await storeChange(share, services) : undefined;
+  if (storeError !== undefined) return { error: storeError, message: 'the acknowledgement may not be stored' };
+  const cancelled = readsLostOffsets ? share.cancelledOffsets?.(memberId, acknowledgements) : undefined;
+  return { error: 'NONE', message: null, lostOffsets: lostOffsets ?? [], cancelledOffsets: cancelled ?? [] };
 }
 
 /** Applies the acknowledgement of each record by itself. @returns the refused offsets; undefined if there are too many */

@@ -23,13 +23,13 @@ export function shareAcknowledgeHandler(services: ShareServices): Handler<typeof
       const session = sessionOf(services, request, context);
       if (typeof session === 'string') return { ...emptyResponse, errorCode: errorCode(session) };
       const { groupId } = session;
-      const member = { ...session, renews: request.isRenewAck };
+      const member = { ...session, renews: request.isRenewAck, polls: session.readsLostOffsets === true };
       const outcomes = await Promise.all(acknowledgeAll(services, member, request.topics, context));
       if (request.shareSessionEpoch === sessionEpochs.final) services.sessions.close(session, 'left');
 
       const hints = new LeaderHints(services, context);
       const responses: { topicId: string; partitions: PartitionInput[] }[] = [];
-      for (const { partition, topic, error, message, lostOffsets = [] } of outcomes) {
+      for (const { partition, topic, error, message, lostOffsets = [], cancelledOffsets = [] } of outcomes) {
         const { topicId, partition: partitionIndex } = partition;
         const response = {
           partitionIndex,
@@ -37,6 +37,7 @@ export function shareAcknowledgeHandler(services: ShareServices): Handler<typeof
           errorMessage: message,
           currentLeader: noLeader,
           lostOffsets,
+          cancelledOffsets,
         };
         const hinted = hints.add(topic, partitionIndex, response);
         const last = responses.at(-1);

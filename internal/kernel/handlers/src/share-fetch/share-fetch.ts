@@ -84,10 +84,15 @@ async function fetch(
     const { partition, topic } = found;
     results.set(partitionKey(partition), { topicId: partition.topicId, topic, response: responseOf(found) });
   }
-  for (const { partition, topic, error, message, lostOffsets = [] } of outcomes) {
+  for (const { partition, topic, error, message, lostOffsets = [], cancelledOffsets = [] } of outcomes) {
     const known = results.get(partitionKey(partition));
-    const acknowledgeError = { acknowledgeErrorCode: errorCode(error), acknowledgeErrorMessage: message, lostOffsets };
-    const response = { ...(known?.response ?? emptyPartitionResponse(partition.partition)), ...acknowledgeError };
+    const response = {
+      ...(known?.response ?? emptyPartitionResponse(partition.partition)),
+      acknowledgeErrorCode: errorCode(error),
+      acknowledgeErrorMessage: message,
+      lostOffsets,
+      cancelledOffsets,
+    };
     results.set(partitionKey(partition), { topicId: partition.topicId, topic, response });
   }
   const hints = new LeaderHints(services, context);

@@ -1,5 +1,11 @@
 import { BrokerError } from '@streambus/broker-api';
-import { type AcquiredRecords, type AcquireRequest, CoordinatorError, type Deliveries } from '@streambus/coordinator';
+import {
+  type Acknowledgement,
+  type AcquiredRecords,
+  type AcquireRequest,
+  CoordinatorError,
+  type Deliveries,
+} from '@streambus/coordinator';
 import type { ErrorName } from '@streambus/kafka';
 import type { Topic } from '@streambus/metadata';
 import { partitionErrorName } from '@streambus/partitions';
@@ -31,6 +37,8 @@ export interface SharedPartition {
    * connections and leaders has it.
    */
   claim?(memberId: string, offsets: readonly number[], nowMs: number): void;
+  /** The cancelled jobs of a queue among those that the member has, and those of its applied acknowledgements. */
+  cancelledOffsets?(memberId: string, acknowledged: readonly Acknowledgement[]): readonly number[];
   /** Whether the partition has to be looked up again. */
   readonly isOver: boolean;
   /** Whether records may be available, loaded or not. */

@@ -1,4 +1,4 @@
-import { type AcquiredRecords, crashRule, type DeliverySettings } from '@streambus/coordinator';
+import { type Acknowledgement, type AcquiredRecords, crashRule, type DeliverySettings } from '@streambus/coordinator';
 import { isolationRule } from '@streambus/coordinator/internal';
 import type { AcquireLimits, SharedPartition, WaitingFetch } from '@streambus/handlers';
 import type { ErrorName } from '@streambus/kafka';
@@ -109,6 +109,10 @@ export class Dispatcher implements SharedPartition {
   /** See {@link Leases.abort}. */
   abort(offset: number, timeMs: number): boolean {
     return this.#leases.abort(offset, timeMs);
+  }
+
+  cancelledOffsets(memberId: string, acknowledged: readonly Acknowledgement[]): number[] {
+    return this.#leases.cancelledOffsets(memberId, acknowledged);
   }
 
   claim(memberId: string, offsets: readonly number[], nowMs: number): void {

@@ -7,6 +7,16 @@ export class LeaseHistory {
   readonly #lost = new Map<number, string | undefined>();
   /** By origin, because a job can be moved between its runs. */
   readonly #interruptions = new Map<number, number>();
+  readonly #cancelled = new Map<number, true>();
+
+  /** The offsets of the jobs whose leases have ended as cancelled. */
+  get cancelled(): ReadonlyMap<number, true> {
+    return this.#cancelled;
+  }
+
+  noteCancelled(offset: number): void {
+    remember(this.#cancelled, offset, true);
+  }
 
   /** A lease has ended while its worker may still run the job. */
   noteLost(offset: number): void {

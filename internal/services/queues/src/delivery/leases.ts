@@ -102,6 +102,24 @@ export class Leases {
     return true;
   }
 
+  /** The cancelled jobs among those that a member has, and those of its applied acknowledgements. */
+  cancelledOffsets(memberId: string, acknowledged: readonly Acknowledgement[]): number[] {
+    const table = this.#table;
+    const ended = this.#history.cancelled;
+    if (ended.size === 0 && table.countShown('cancelled') === 0) return [];
+    const leased = Array.from(table.aborted, (row) => table.offsetOf(row));
+    const offsets = leased.filter((offset) => this.holderOf(offset)?.memberId === memberId);
+    for (const { firstOffset, lastOffset } of acknowledged) {
+      for (let offset = firstOffset; offset <= lastOffset; offset++) {
+        if (this.#leases.has(offset)) continue;
+        // After a failover, only a kept job tells how a repeated result has ended.
+        const row = table.rows.at(offset);
+        if (ended.has(offset) || (row !== undefined && table.has(row, rowFlags.cancelled))) offsets.push(offset);
+      }
+    }
+    return offsets;
+  }
+
   /** Grants and stores the leases of active rows. */
   grant(rows: readonly number[], holder: Holder, nowMs: number): void {
     const untilMs = this.#expiryFrom(nowMs);
@@ -290,6 +308,7 @@ export class Leases {
       // A lease that is granted from now on would follow the hold in the log.
       if (change.holds) table.order.setHold(row, change.holds);
     }
+    if (lease.cancellation) this.#history.noteCancelled(offset);
     this.#leases.delete(offset);
     this.#dependencies.log.change(offset, change);
     this.#dependencies.onOutcome(change);

@@ -54,8 +54,6 @@ export class QueueState {
   onStarted: ((count: number, timeMs: number) => void) | undefined;
   /** Called when a job that holds its partition, or has just asked to, is removed for its replacement. */
   onHolderReplaced: ((id: Uint8Array, untilMs: number) => void) | undefined;
-  /** Called when an active job is cancelled. */
-  onAborted: (() => void) | undefined;
   readonly #dropsRepeats: () => boolean;
   /** The holders of active jobs by offset, until {@link takeLeases}. */
   #holders: Map<number, Holder> | undefined = new Map();
@@ -369,7 +367,6 @@ export class QueueState {
     else if (type === changeTypes.aborted) {
       table.abort(row, timeMs);
       table.set(row, 'failureOffset', batchOffset);
-      this.onAborted?.();
     } else if (type === changeTypes.finished || table.isReplaced(row)) table.remove(row);
     else if (type === changeTypes.completed) {
       table.complete(row, timeMs, change.output?.length ?? 0);
@@ -395,16 +392,17 @@ export class QueueState {
   #affectOthersWithId(row: number, change: Change, batchOffset: number): void {
     const { table } = this;
     const hasEnded = change.type === changeTypes.failed ? !table.isReplaced(row) : isCompletion(change);
-    if (hasEnded) this.#supersedeFailures(row, batchOffset);
+    const isAbort = change.type === changeTypes.aborted || change.type === changeTypes.cancelled;
+    if (isAbort || (hasEnded && table.rows.stateOf(row) === rowStates.active))
+      this.#supersedeFailures(row, batchOffset);
     else if (change.holds === jobHolds.queue && table.isReplaced(row))
       this.onHolderReplaced?.(table.idOf(row), change.timeMs);
   }
 
-  /** A job that has run to its end makes the earlier failures of its id outdated. One that is cancelled leaves them current. */
+  /** A job that has run to its end, or is aborted, makes the earlier failures of its id outdated. A plain `cancel` leaves them current. */
   #supersedeFailures(row: number, causeOffset: number): void {
     const { table } = this;
     if (table.count(rowStates.failed) === 0 || this.#resumeFrom !== undefined) return;
-    if (table.rows.stateOf(row) !== rowStates.active) return;
     for (const failed of table.ids.currentFailuresOf(table.idOf(row)))
       if (table.compareAdded(failed, row) < 0) this.#drop(failed, causeOffset, 'superseded');
   }

@@ -12,6 +12,11 @@ export function fingerprintOf(name: Uint8Array | string): Fingerprint {
   return [digest.readUIntBE(0, 6) + 1, digest.readUIntBE(6, 6) + 1];
 }
 
+/** An add id is unique only among the adds of one id, which may be empty. */
+export function fingerprintOfAdd(id: Uint8Array, addId: Uint8Array): Fingerprint {
+  return fingerprintOf(Buffer.concat([Buffer.from(`${id.length} `), id, addId]));
+}
+
 /** Finds the rows that have an add id. */
 export class AddIndex {
   readonly #rows: JobRows;
@@ -28,8 +33,7 @@ export class AddIndex {
     return this.#size * entryBytes;
   }
 
-  add(row: number, addId: Uint8Array): void {
-    const [high, low] = fingerprintOf(addId);
+  add(row: number, [high, low]: Fingerprint): void {
     const page = this.#rows.page(row);
     page.store('addIdHigh', slotOf(row), high);
     page.store('addIdLow', slotOf(row), low);

@@ -1,5 +1,5 @@
 import type { Fingerprint } from './add-index.ts';
-import { rowFlags } from './job-rows.ts';
+import { rowFlags, rowStates } from './job-rows.ts';
 import type { JobTable } from './job-table.ts';
 
 /** Whether a new job with this id is dropped, unless it is a replacement. */
@@ -7,12 +7,19 @@ export function isIdTaken(table: JobTable, id: Uint8Array, nowMs: number): boole
   if (table.unfinishedWith(id).some((row) => holdsId(table, row))) return true;
   if (!table.hasKeptIds) return false;
   const failures = table.ids.currentFailuresOf(id);
-  return isIdOfCompleted(table, id, nowMs) || failures.some((row) => table.get(row, 'keepsId') > 0);
+  return isIdOfCompleted(table, id, nowMs) || failures.some((row) => isIdKeptBy(table, row, nowMs));
 }
 
 /** Whether a completed job keeps this id. */
 export function isIdOfCompleted(table: JobTable, id: Uint8Array, nowMs: number): boolean {
-  return table.ids.completedWith(id).some((row) => table.keepsId(row) && table.expiryOf(row) > nowMs);
+  return table.ids.completedWith(id).some((row) => isIdKeptBy(table, row, nowMs));
+}
+
+/** Whether a job has ended, and still keeps its id. A failed job can be stored for longer than its `keepMs`. */
+export function isIdKeptBy(table: JobTable, row: number, nowMs: number): boolean {
+  const state = table.rows.stateOf(row);
+  if (state !== rowStates.completed && state !== rowStates.failed) return false;
+  return table.keepsId(row) && !table.has(row, rowFlags.superseded) && table.expiryOf(row) > nowMs;
 }
 
 /**

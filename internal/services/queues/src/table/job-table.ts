@@ -1,4 +1,4 @@
-import { AddIndex, fingerprintOf } from './add-index.ts';
+import { AddIndex, fingerprintOf, fingerprintOfAdd } from './add-index.ts';
 import { IdIndex } from './id-index.ts';
 import type { JobKey } from './job-key.ts';
 import { type Column, JobRows, type RowState, rowFlags, rowStates, type ShownState, slotOf } from './job-rows.ts';
@@ -196,7 +196,7 @@ export class JobTable {
     this.#rowCount++;
     this.#allBytes += job.sizeBytes;
     if (job.origin !== job.offset) this.#movedOrigins.add(hashNumber(job.origin, this.#seed), row);
-    if (job.addId !== undefined) this.adds.add(row, job.addId);
+    if (job.addId !== undefined) this.adds.add(row, fingerprintOfAdd(this.idOf(row), job.addId));
     if (features === undefined) return row;
     if (features.keepsId) {
       page.store('keepsId', slot, 1);

@@ -50,6 +50,7 @@ it.each([false, true])('agrees with a scan while it is built and jobs change; by
     for (const skip of [0, random.below(expected.length), expected.length + 1])
       expect(index.newest(selection, skip, 700)).toEqual(expected.slice(skip, skip + 700));
   }
+  expect(table.indexBytes).toBeGreaterThan(0);
   for (const row of rows.from(0)) table.remove(row);
   expect([table.indexBytes, table.order.keptNameBytes]).toEqual([0, 0]);
 });

@@ -85,8 +85,8 @@ export class Brokers {
   readonly requests: string[] = [];
   readonly groupSettings = { ...defaultGroupSettings.share, autoOffsetReset: 'earliest' };
   leader = 1;
-  /** Whether workers learn that they can watch for aborted jobs. */
-  offersWatch = true;
+  /** Whether workers learn that they can poll for cancelled jobs. */
+  offersJobControl = true;
   /** The error of every heartbeat. */
   groupError = 0;
   /** The names of the processes that speak the protocol of 0.2.0. */
@@ -192,7 +192,7 @@ export class Brokers {
         : ((await handler?.handle(request as never, context as never)) ?? this.#canned(api));
     if (api === apis.shareFetch) this.#noteOwner(peer.name, leaderEpoch, response as ShareFetchResponseInput);
     await delay(this.#world.clock, 0);
-    const hidden = this.offersWatch ? {} : { hasJobControl: false };
+    const hidden = this.offersJobControl ? {} : { hasJobControl: false };
     const full = { throttleTimeMs: 0, errorCode: 0, ...response, ...hidden } as ResponseInputOf<Api>;
     if (this.losesResponse()) peer.closed.abort();
     else peer.respond(encodeResponse(api, apiVersion, correlationId, inProtocol(full)));

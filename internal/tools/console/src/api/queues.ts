@@ -318,7 +318,11 @@ function addJobRoutes(app: ConsoleApp, logger: Logger): void {
           `cannot ${route === queueRoutes.cancel ? 'cancel' : 'delete'} the job ${id}: a worker has it`,
         );
       if (result === 'id-taken')
-        throw new ConsoleError(409, 'JOB_ID_TAKEN', `cannot retry the job ${id}: an unfinished job has its id`);
+        throw new ConsoleError(
+          409,
+          'JOB_ID_TAKEN',
+          `cannot retry the job ${id}: an unfinished job has its id, or a completed one keeps it`,
+        );
     });
   }
 }

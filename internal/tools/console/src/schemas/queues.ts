@@ -112,7 +112,7 @@ const job = z.object({
   state: jobState,
   data: plainBytes,
   ...jobOptions.shape,
-  keepId: z.boolean().describe('the id stays taken while the job is stored as completed or failed'),
+  keepId: z.boolean().describe('the id stays taken for its keep time after it completes or fails'),
   maxAttempts: z.number().nullable().describe('null if the worker decides'),
   attempts: z.number().describe('failed attempts'),
   crashes: z.number().nullable().describe('workers that crashed while they had the job; null below metadata level 16'),

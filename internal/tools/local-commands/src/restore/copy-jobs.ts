@@ -62,6 +62,8 @@ export async function copyJobs(plan: TopicPlan, saved: SavedQueue, clusters: Clu
   const lacking = [
     jobs.failed + jobs.completed > 0 &&
       `${jobs.failed} failed and ${jobs.completed} completed jobs of ${saved.name} are not copied; to see them, restore with --data-dir, start that broker, and run "streambus queues jobs" there`,
+    jobs.keptIds > 0 &&
+      `the ids of ${jobs.keptIds} finished jobs with keepId are free in ${name}, so adding such a job runs it again; to keep them taken, restore with --data-dir, start that broker, and mirror the queue from it`,
     settings.length > 0 &&
       `${name} has kept its settings; for the saved ones, run "streambus topics alter ${name} ${settings.join(' ')}"`,
   ];
@@ -103,7 +105,8 @@ async function findOrCreate({ name, partitions, replicas, initial }: TopicPlan, 
   return find();
 }
 
-async function findObstacle(
+/** @returns why a queue cannot take the saved jobs */
+export async function findObstacle(
   queue: TopicMetadata | undefined,
   saved: Topic,
   { isPaused, partitions }: SavedJobs,

@@ -1,6 +1,13 @@
 import { CliError } from '@streambus/cli';
 import { callQueue, describeQueue, findQueue, withRetries } from '@streambus/client/admin';
-import { type JobState, jobHeaders, jobLeaseHeader, jobStates, type KafkaRecord } from '@streambus/kafka';
+import {
+  type JobState,
+  jobHeaders,
+  jobLeaseHeader,
+  type KafkaRecord,
+  type StoredJobState,
+  storedJobStates,
+} from '@streambus/kafka';
 import { readDueTime } from '@streambus/kafka/broker';
 import { memoryLimitBytes } from '@streambus/runtime/node';
 import type { ClusterAccess } from './cluster-access.ts';
@@ -14,6 +21,8 @@ export interface SavedJobs {
   readonly failed: number;
   /** The completed jobs that were kept. */
   readonly completed: number;
+  /** The failed and completed jobs whose ids were still taken. */
+  readonly keptIds: number;
   readonly isPaused: boolean;
 }
 
@@ -43,23 +52,31 @@ export async function readSavedJobs(name: string, { link }: ClusterAccess, signa
   const { counts, bytes } = await describe();
   requireCapacity(name, counts.active + counts.delayed + counts.waiting, bytes, memoryLimitBytes());
   const partitions: KafkaRecord[][] = [];
+  let keptIds = 0;
   for (const partition of (await withRetries(link, what, (transport) => findQueue(transport, name))).partitions) {
-    const byOrigin = new Map<number, KafkaRecord>();
-    for (const state of unfinishedStates) {
+    const forEachJob = async (state: StoredJobState, visit: (job: ListedJob) => void): Promise<void> => {
       for (let fromOffset = 0; fromOffset >= 0; ) {
         signal.throwIfAborted();
-        const page = { state: jobStates.indexOf(state), fromOffset, limit: pageJobs };
+        const page = { state: storedJobStates.indexOf(state), fromOffset, limit: pageJobs };
         const { jobs, nextOffset } = await withRetries(link, what, (transport) =>
           callQueue(transport, partition, 'list', page),
         );
-        for (const job of jobs) byOrigin.set(job.origin, toRecord(job, state));
+        for (const job of jobs) visit(job);
         fromOffset = nextOffset;
       }
-    }
+    };
+    const byOrigin = new Map<number, KafkaRecord>();
+    for (const state of unfinishedStates)
+      await forEachJob(state, (job) => byOrigin.set(job.origin, toRecord(job, state)));
     partitions.push(sortJobs([...byOrigin.values()]));
+    if (!partition.hasJobControl) continue;
+    for (const state of ['failed', 'completed'] as const)
+      await forEachJob(state, (job) => {
+        if (job.isIdKept) keptIds++;
+      });
   }
   const after = await describe();
-  return { partitions, failed: after.counts.failed, completed: after.keptJobs ?? 0, isPaused: after.isPaused };
+  return { partitions, failed: after.counts.failed, completed: after.keptJobs ?? 0, keptIds, isPaused: after.isPaused };
 }
 
 /** @throws CliError if the jobs do not fit in memory */
@@ -79,8 +96,12 @@ export function hasKey({ headers }: Pick<ListedJob, 'headers'>): boolean {
 }
 
 /** Earlier brokers would ignore these headers. */
-export function needsJobControl({ headers }: Pick<ListedJob, 'headers'>): boolean {
-  return headers.some(({ key }) => key === jobHeaders.keepId || key === jobHeaders.serial);
+export function needsJobControl(job: Pick<ListedJob, 'headers'>): boolean {
+  return hasFlag(job, jobHeaders.keepId) || hasFlag(job, jobHeaders.serial);
+}
+
+function hasFlag({ headers }: Pick<ListedJob, 'headers'>, name: string): boolean {
+  return Buffer.from(headers.findLast(({ key }) => key === name)?.value ?? []).toString() === 'true';
 }
 
 /** Sorts by due time. A retry changes that, so jobs with keys keep their stored order among themselves. */

@@ -77,6 +77,8 @@ export interface StoredJob {
   /** Undefined if the job leaves the limit to its worker. */
   readonly maxAttempts?: number | undefined;
   readonly addId?: string | undefined;
+  /** The job has ended, and `keepId` still keeps its id taken. */
+  readonly isIdKept?: true | undefined;
 }
 
 export interface ListJobsOptions {
@@ -113,6 +115,13 @@ interface JobName {
   readonly id: string;
   /** Whether a position names only a job that has no other id. A ref always names its job. */
   readonly isExact?: boolean;
+  /** Names only the job of this add. */
+  readonly addId?: string | undefined;
+}
+
+/** A job of the outbox without an id of its own is named after its add, also by a relay that sends no add id. */
+function addFilterOf({ id, addId }: JobName): QueueFields | undefined {
+  return addId === undefined || addId === id ? undefined : { addId };
 }
 
 const maxPageJobs = 1000;
@@ -155,12 +164,10 @@ export async function getNamedJob(
   transport: AdminTransport,
   name: string,
   job: JobName,
-  addId?: string,
 ): Promise<StoredJob | undefined> {
   const { queue, partitions, fields } = await locate(transport, name, job);
-  // A job of the outbox without an id of its own is named after its add, also by a relay that sends no add id.
-  const wanted = addId === job.id ? undefined : addId;
-  const request = wanted !== undefined && queue.hasJobControl ? { ...fields, addId: wanted } : fields;
+  const { addId } = job;
+  const request = { ...fields, ...(queue.hasJobControl && addFilterOf(job)) };
   const found = await Promise.all(
     partitions.map(async (led) => {
       const { jobs } = await callQueue(transport, led, 'get', request);
@@ -215,7 +222,7 @@ export async function cancelNamedJob(
   return skipped ? 'active' : changed ? 'cancelled' : 'not-found';
 }
 
-/** Makes a failed job wait again, with all its attempts. `id-taken`: an unfinished job has its id by now. */
+/** Makes a failed job wait again, with all its attempts. `id-taken`: another job has or keeps its id by now. */
 export async function retryJob(
   transport: AdminTransport,
   name: string,
@@ -345,7 +352,7 @@ export async function changeOne(
   name: string,
   action: QueueAction,
   job: JobName,
-  filter?: QueueFields,
+  filter: QueueFields | undefined = addFilterOf(job),
 ): Promise<Change> {
   const { queue, partitions, fields } = await locate(transport, name, job);
   if (action === 'abort' || filter !== undefined)
@@ -416,7 +423,7 @@ interface JobLocation {
   readonly queue: TopicMetadata;
   /** The partitions that may have the job. */
   readonly partitions: readonly QueuePartition[];
-  readonly fields: JobName;
+  readonly fields: Omit<JobName, 'addId'>;
 }
 
 /** An id may be in any partition, because producers choose it. */
@@ -478,6 +485,7 @@ export function toJob(queue: TopicMetadata, partition: number, job: QueueRespons
     cancelledMs: exactState === 'cancelled' ? timeMs : undefined,
     maxAttempts: Number(headerOf(jobHeaders.attempts)) || undefined,
     addId: headerOf(jobHeaders.addId),
+    isIdKept: job.isIdKept || undefined,
   };
 }
 

@@ -94,14 +94,22 @@ export async function countJobs(
 export async function removeJobs(transport: AdminTransport, name: string, removal: JobRemoval): Promise<number> {
   const { state, key, id, beforeMs } = removal;
   const action = actionOf(removal);
+  const states = readStates(state);
   const filter = {
     ...keyFilter(key),
-    states: maskOf(readStates(state)),
+    states: maskOf(states),
     ...(beforeMs !== undefined && { endedBeforeMs: Math.ceil(beforeMs) }),
   };
   if (id !== undefined)
     return Number((await changeOne(transport, name, action, { id, isExact: true }, filter)).changed);
-  return (await changeSelected(transport, await findSelectable(transport, name), action, filter)).changed;
+  const queue = await findSelectable(transport, name);
+  // Waiting jobs go first: between two requests, they would start once a hold or an active job before them is removed.
+  const passes =
+    states.length > 1 && states.includes('waiting') ? [maskOf(['waiting']), filter.states] : [filter.states];
+  let removed = 0;
+  for (const mask of passes)
+    removed += (await changeSelected(transport, queue, action, { ...filter, states: mask })).changed;
+  return removed;
 }
 
 function actionOf({ state, beforeMs }: JobRemoval): 'delete' | 'cancel' | 'abort' {

@@ -1,5 +1,6 @@
 import type { KafkaRecord } from '@streambus/kafka';
 import { type Deferred, defer } from '@streambus/runtime';
+import { JobCancelledError } from '../../support/errors/job-cancelled-error.ts';
 import { onAbort } from '../../support/options/on-abort.ts';
 import type { Attempt } from '../attempt.ts';
 import {
@@ -29,7 +30,7 @@ export interface PendingAcknowledgement extends Acknowledgement {
 export interface DeliverySource extends SharedPartition {
   readonly canHandBack: boolean;
   readonly session: unknown;
-  readonly leader: { readonly hasLeases: boolean; readonly hasJobFeatures?: boolean; readonly hasJobControl?: boolean };
+  readonly leader: { readonly hasLeases: boolean; readonly hasJobFeatures?: boolean };
   /** Whether the record's lease has certainly not expired yet. */
   isLeased(delivery: Delivery): boolean;
   receive(delivery: Delivery): boolean;
@@ -284,9 +285,9 @@ export class Delivery implements ShareRecord {
   }
 
   /** Tells the handler of a cancelled job to stop. The lease continues, so that no other job of its key overlaps it. */
-  cancel(reason: Error): void {
-    this.cancellation = reason;
-    this.#controller?.abort(reason);
+  cancel(): void {
+    this.cancellation ??= new JobCancelledError();
+    this.#controller?.abort(this.cancellation);
   }
 
   /** After an unclean election, another record may have the offset. */

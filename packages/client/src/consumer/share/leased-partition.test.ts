@@ -99,3 +99,20 @@ it('spreads large results over several requests', () => {
   for (let offset = 0; offset < 40; offset++) receive(offset).delivery.settle(accept, { output: Buffer.alloc(65_536) });
   expect([confirm().length, confirm().length, confirm().length]).toEqual([16, 16, 8]);
 });
+
+it.each([true, false])('polls for cancelled jobs while it has one and sends nothing: %s', async (hasJobControl) => {
+  const { clock, partition, receive, confirm } = open(true);
+  partition.leader = { ...partition.leader, leaseMs: 30_000, hasJobControl };
+  const takeAfter = (ms: number) => clock.advance(ms).then(() => partition.take());
+  const { delivery } = receive(0);
+  await clock.advance(400);
+  receive(1).delivery.complete();
+  confirm();
+  expect(await takeAfter(499)).toBeUndefined();
+  const poll = await takeAfter(1);
+  expect([poll?.acknowledgements, await takeAfter(2000)]).toEqual([hasJobControl ? [] : undefined, undefined]);
+  if (poll !== undefined) partition.confirm(poll, [], [0]);
+  expect([delivery.signal.aborted, delivery.isLocked]).toEqual([hasJobControl, true]);
+  delivery.complete();
+  expect([confirm(), await takeAfter(2000)]).toEqual([[accept], undefined]);
+});

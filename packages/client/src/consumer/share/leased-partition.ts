@@ -10,6 +10,8 @@ const checksPerLease = 10;
 const maxUnconfirmed = 10_000;
 /** Above this many bytes of the results of jobs, the others go into the next request. */
 const maxOutputBytes = 1024 * 1024;
+/** The response to any acknowledgement names the cancelled jobs. After this long without one, a worker polls for them. */
+const cancellationPollMs = 500;
 const lastResults = { timeoutMs: 5000, pollMs: 10 };
 
 /** The acknowledgements of a partition in one request. */
@@ -74,6 +76,9 @@ export class LeasedPartition implements DeliverySource {
   #isClosing = false;
   #timer: Timer | undefined;
   #checkAtMs = Number.POSITIVE_INFINITY;
+  #pollTimer: Timer | undefined;
+  #isPollDue = false;
+  #sentAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(topicId: string, topic: string, partition: number, host: LeaseHost) {
     this.topicId = topicId;
@@ -101,7 +106,7 @@ export class LeasedPartition implements DeliverySource {
 
   /** `results`: only results of handlers, which can wait for the next fetch. */
   get toSend(): 'nothing' | 'results' | 'urgent' {
-    if (this.#isUrgent) return 'urgent';
+    if (this.#isUrgent || this.#isPollDue) return 'urgent';
     return this.#outbox.length > 0 ? 'results' : 'nothing';
   }
 
@@ -127,6 +132,7 @@ export class LeasedPartition implements DeliverySource {
     known?.revoke(leaseLost());
     this.#held.set(offset, delivery);
     if (this.#timer === undefined) this.#checkIn(this.leader.leaseMs / 100);
+    if (this.#pollTimer === undefined) this.#schedulePoll(cancellationPollMs);
     if (this.#unconfirmed.size === 0) return true;
     const processed = this.#unconfirmed.get(offset);
     this.#unconfirmed.delete(offset);
@@ -199,15 +205,18 @@ export class LeasedPartition implements DeliverySource {
     }
     this.#renewals.clear();
     this.#isUrgent &&= this.#outbox.length > 0;
-    if (acknowledgements.length === 0) return undefined;
+    if (acknowledgements.length === 0 && !this.#isPollDue) return undefined;
+    this.#isPollDue = false;
+    this.#sentAtMs = sentAtMs;
     const outgoing = { partition: this, acknowledgements, sentAtMs };
     this.#inFlight.add(outgoing);
     return outgoing;
   }
 
   /** The broker has applied all acknowledgements but those of `lostOffsets`. */
-  confirm(outgoing: Outgoing, lostOffsets: readonly number[]): void {
+  confirm(outgoing: Outgoing, lostOffsets: readonly number[], cancelledOffsets: readonly number[] = []): void {
     if (!this.#inFlight.delete(outgoing)) return;
+    for (const offset of cancelledOffsets) this.#held.get(offset)?.cancel();
     const lost = lostOffsets.length === 0 ? undefined : { offsets: new Set(lostOffsets), error: leaseLost() };
     for (const each of outgoing.acknowledgements) {
       const error = lost?.offsets.has(each.firstOffset) ? lost.error : undefined;
@@ -256,6 +265,7 @@ export class LeasedPartition implements DeliverySource {
     this.leader = { ...this.leader, hasLeases: false };
     this.detach('the worker has stopped before the broker confirmed the result');
     this.#timer?.cancel();
+    this.#pollTimer?.cancel();
     this.#held.clear();
   }
 
@@ -320,6 +330,18 @@ export class LeasedPartition implements DeliverySource {
     }
     if (isOverdue) this.#host.onOverdue();
     this.#checkIn(this.#held.size > 0 ? nextMs : Number.POSITIVE_INFINITY);
+  }
+
+  #schedulePoll(delayMs: number): void {
+    if (!this.#host.isQueue || !this.leader.hasJobControl || this.isEmpty) return;
+    this.#pollTimer ??= this.#host.clock.setTimer(Math.ceil(delayMs), () => {
+      this.#pollTimer = undefined;
+      const waitMs = this.#sentAtMs + cancellationPollMs - this.#host.clock.monotonicMs();
+      this.#schedulePoll(waitMs > 0 ? waitMs : cancellationPollMs);
+      if (waitMs > 0 || this.isEmpty || this.#inFlight.size > 0) return;
+      this.#isPollDue = true;
+      this.session?.poke();
+    });
   }
 
   #checkIn(delayMs: number): void {

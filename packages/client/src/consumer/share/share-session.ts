@@ -60,7 +60,7 @@ const epochs = { final: -1, max: 2 ** 31 - 1 };
 const noDemand: Demand = { count: 0, isScarce: false };
 
 type PartitionResponse = ShareFetchResponse['responses'][number]['partitions'][number];
-type Acknowledged = Pick<PartitionResponse, 'errorCode' | 'errorMessage' | 'lostOffsets'>;
+type Acknowledged = Pick<PartitionResponse, 'errorCode' | 'errorMessage' | 'lostOffsets' | 'cancelledOffsets'>;
 
 /**
  * The share session on a connection to one broker: it fetches records, and carries their acknowledgements.
@@ -289,7 +289,7 @@ export class ShareSession {
     const { errorCode = errorCodes.UNKNOWN_SERVER_ERROR, errorMessage = null } = result ?? {};
     if (errorCode === 0) {
       this.#sendBackoff.reset();
-      partition.confirm(outgoing, result?.lostOffsets ?? []);
+      partition.confirm(outgoing, result?.lostOffsets ?? [], result?.cancelledOffsets);
     } else if (errorCode === errorCodes.INVALID_RECORD_STATE) partition.refuse(outgoing, leaseLost());
     else if (errorCode === errorCodes.INVALID_REQUEST)
       partition.refuse(outgoing, partitionError(partition, errorCode, errorMessage));

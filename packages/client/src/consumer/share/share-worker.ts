@@ -110,10 +110,6 @@ export class ShareWorker {
     return this.#failed.promise;
   }
 
-  get inProgress(): ReadonlySet<Delivery> {
-    return this.#store.inProgress;
-  }
-
   get partitions(): readonly SharedPartition[] {
     return this.#reader.partitions;
   }

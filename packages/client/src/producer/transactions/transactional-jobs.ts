@@ -4,12 +4,20 @@ import type { AddOptions } from '../../records/job-options.ts';
 import type { OutgoingRecord, SentRecord } from '../../records/outgoing-record.ts';
 import { invalid } from '../../support/errors/client-error.ts';
 
+/** What a queue knows of the transaction that adds a job. */
+export interface TransactionScope {
+  /** Identifies the transaction's callback to `isCalledByWork`. */
+  readonly producer: object;
+  /** Whether that callback still runs, so that no commit has begun. */
+  readonly isOpen: boolean;
+}
+
 export interface PreparedJob {
   readonly topic: string;
   /** Resolves once the data is checked and the queue exists. */
   readonly record: Promise<OutgoingRecord>;
   /** Turns the outcome of sending the record into that of `add`. */
-  confirm(sent: Promise<SentRecord>): Promise<{ readonly id: string }>;
+  confirm(sent: Promise<SentRecord>, transaction: TransactionScope): Promise<{ readonly id: string }>;
 }
 
 /** @param link - that of the transaction @throws ClientError */

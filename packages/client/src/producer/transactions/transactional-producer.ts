@@ -180,12 +180,12 @@ export class TransactionalProducer {
     const pending = new Set<Promise<unknown>>();
     const aborted = new AbortController();
     let failure: unknown;
-    let isOpen = true;
+    const scope = { producer: this, isOpen: true };
     let lastCommit = Promise.resolve();
     let lastJob: Promise<unknown> | undefined;
     /** Tracks calls that the application may not await. A failure of one aborts the transaction. */
     const track = <R>(begin: () => Promise<R>): Promise<R> => {
-      if (!isOpen) return Promise.reject(new ClientError('CLIENT_ABORTED', 'the transaction is over'));
+      if (!scope.isOpen) return Promise.reject(new ClientError('CLIENT_ABORTED', 'the transaction is over'));
       this.#begin();
       const result = begin();
       pending.add(result);
@@ -206,7 +206,7 @@ export class TransactionalProducer {
       add: (queue, data, options, extra?: unknown) =>
         track(async () => {
           const job = preparerOf(queue)(this.#link, data, options, extra);
-          return await job.confirm(sendJob(job));
+          return await job.confirm(sendJob(job), scope);
         }),
       send: (topic, record, options?: unknown) =>
         track(async () => {
@@ -215,7 +215,7 @@ export class TransactionalProducer {
         }),
       commitOffsets: (group, offsets) => {
         // Without offsets, Kafka 4 would begin no transaction, and then refuse to commit it.
-        if (isOpen && offsets?.length === 0) return Promise.resolve();
+        if (scope.isOpen && offsets?.length === 0) return Promise.resolve();
         const member: OwnMember = typeof group === 'string' ? { groupId: group } : group;
         return track(async () => {
           checkGroupOffsets(member, offsets);
@@ -230,11 +230,11 @@ export class TransactionalProducer {
     let result: T;
     try {
       result = await this.#callWork(() => work(transaction));
-      isOpen = false;
+      scope.isOpen = false;
       await Promise.allSettled(pending);
       if (failure !== undefined) throw failure;
     } catch (thrown) {
-      isOpen = false;
+      scope.isOpen = false;
       const error = new ClientError('CLIENT_ABORTED', 'the transaction was aborted', { cause: thrown });
       aborted.abort(error);
       await this.#sender.abandon(error);

@@ -18,7 +18,7 @@ export async function simulate(seed: number, { hasFeatures = true, level = lates
   const { clock, random } = world;
   const run = new FeatureRun(world, hasFeatures);
   // Runs without features are compared across levels, and further requests would shift their random numbers.
-  run.brokers.offersWatch = hasFeatures;
+  run.brokers.offersJobControl = hasFeatures;
   for (let count = pick(random, 1, 2, 3); count > 0; count--) run.spawn();
   const injectFaults = async (): Promise<void> => {
     for (let left = 8; left > 0 && run.isProducing; left--) {

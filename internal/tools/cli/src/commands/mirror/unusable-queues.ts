@@ -1,4 +1,3 @@
-import { warn } from '../../output/warning.ts';
 // Serves target clusters below metadata level 19. An earlier broker copies the log of a queue that it cannot load, and
 // reports the copy as complete.
 
@@ -10,6 +9,7 @@ import { CliError } from '../../base/errors.ts';
 import type { CommonOptions } from '../../client/common-options.ts';
 import { readConnection } from '../../client/connection.ts';
 import { createTransport } from '../../client/transport.ts';
+import { warn } from '../../output/warning.ts';
 import { type Mirror, unusableQueue } from './output.ts';
 
 /** A stop reloads the queue, which ends the requests that wait for it. */
@@ -22,14 +22,8 @@ export async function withUnusableQueues(options: CommonOptions, context: CliCon
   if (mirror.missing === null || names.length === 0) return mirror;
   const what = `cannot check the queues of the mirror ${mirror.name}`;
   const transport = createTransport(await readConnection(options, context), what, { returnsErrorsOf: manageQueue });
-  const onError = (thrown: unknown): undefined => {
-    if (!(thrown instanceof CliError || thrown instanceof ClientError)) throw thrown;
-    warn(context, thrown.message, 'SB_PARTIAL_RESULT');
-  };
-  const metadata = await readMetadata(transport, names).catch(onError);
   const missing = [...mirror.missing];
-  for (const { name, isQueue, hasJobControl } of metadata?.topics.values() ?? []) {
-    if (!isQueue || hasJobControl || (await canLoad(transport, context, name).catch(onError)) !== false) continue;
+  for (const name of await findUnusableQueues(transport, context, names)) {
     missing.push({
       kind: unusableQueue,
       topic: name,
@@ -41,6 +35,23 @@ export async function withUnusableQueues(options: CommonOptions, context: CliCon
     });
   }
   return { ...mirror, missing };
+}
+
+export async function findUnusableQueues(
+  transport: AdminTransport,
+  context: CliContext,
+  names: readonly string[],
+): Promise<string[]> {
+  const onError = (thrown: unknown): undefined => {
+    if (!(thrown instanceof CliError || thrown instanceof ClientError)) throw thrown;
+    warn(context, thrown.message, 'SB_PARTIAL_RESULT');
+  };
+  const metadata = await readMetadata(transport, names).catch(onError);
+  const unusable: string[] = [];
+  for (const { name, isQueue, hasJobControl } of metadata?.topics.values() ?? [])
+    if (isQueue && !hasJobControl && (await canLoad(transport, context, name).catch(onError)) === false)
+      unusable.push(name);
+  return unusable;
 }
 
 async function canLoad(transport: AdminTransport, { clock }: CliContext, queue: string): Promise<boolean> {

@@ -36,7 +36,7 @@ export function defineAdd(command: Command, context: CliContext): void {
     .argument('[DATA]', `data of the job as JSON, such as '{"to":"ann"}'`, jsonArgument)
     .option('--id <ID>', 'id of the job; nothing is added while an unfinished job has it')
     .option('--replace', 'replace the job that has this --id')
-    .option('--keep-id', 'keep --id taken while the job is stored as completed or failed; needs --keep')
+    .option('--keep-id', 'keep --id taken for --keep after the job has completed or failed')
     .option('--add-id <ID>', 'names this add of --id, so that a repeat adds nothing while the job is stored')
     .option('--delay <DURATION>', 'start at the earliest after this time, such as 30s or 2h', durationOption)
     .option('--attempts <N>', "the maximum number of attempts (default: the worker's)", countOption(1, 32_767));

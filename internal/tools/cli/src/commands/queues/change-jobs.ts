@@ -76,7 +76,7 @@ const aborting: Pick<JobChange, 'states' | 'one'> = {
 
 const reasons: Readonly<Record<string, string>> = {
   active: 'a worker has it',
-  'id-taken': 'an unfinished job has its id',
+  'id-taken': 'an unfinished job has its id, or a completed one keeps it',
 };
 
 interface ChangeOptions extends CommonOptions, StrictOption {
