@@ -22,6 +22,8 @@ export interface DeadLetter<Item = ReceivedRecord> {
   readonly isReplayed: boolean;
   /** Whether it was dismissed, and never replayed. The client always sets it. */
   readonly isDismissed?: boolean;
+  /** Present if `record` lacks these parts of the failed record, which was too large or not copied. A filter cannot test them. */
+  readonly omitted?: readonly ('key' | 'value' | 'headers')[];
 }
 
 /** A record with any codecs. */
@@ -33,7 +35,7 @@ export function readDeadLetter(record: AnyRecord, resolution: Resolution | undef
     /^\d{1,15}$/.test(text(name) ?? '') ? Number(text(name)) : undefined;
   const [topic, partition, offset] = [text('topic'), number('partition'), number('offset')];
   const hasSource = topic !== undefined && partition !== undefined && offset !== undefined;
-  return {
+  const letter = {
     record,
     source: hasSource ? { topic, partition, offset } : undefined,
     group: text('group'),
@@ -43,4 +45,21 @@ export function readDeadLetter(record: AnyRecord, resolution: Resolution | undef
     isReplayed: resolution === 'replayed',
     isDismissed: resolution === 'dismissed',
   };
+  // Only the client writes a timestamp, and it says what it omits.
+  if (isComplete(letter) || (text('omitted') === undefined && text('timestamp') !== undefined)) return letter;
+  return { ...letter, omitted: text('omitted') === 'value' ? ['value'] : ['key', 'value', 'headers'] };
+}
+
+/**
+ * Whether a dead letter has all of its record. One without a value may stand for a tombstone, for a record that was too
+ * large, or for any record of a share group that copies only positions, whose key is missing or made of the position.
+ * Replaying these as they are could delete a key.
+ */
+export function isComplete({ record, source, group }: DeadLetter<AnyRecord>): boolean {
+  const { key, value } = record.encoded;
+  if (record.header(`${deadLetterPrefix}omitted`) !== undefined) return false;
+  return (
+    value !== null ||
+    (key !== null && String(key) !== `${group}/${source?.topic}-${source?.partition}@${source?.offset}`)
+  );
 }

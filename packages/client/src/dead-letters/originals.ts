@@ -9,20 +9,6 @@ type Letter = DeadLetter<AnyRecord>;
 const maxGap = 2000;
 
 /**
- * Whether a dead letter has all of its record. One without a value may stand for a tombstone, for a record that was too
- * large, or for any record of a share group that copies only positions, whose key is missing or made of the position.
- * Replaying these as they are could delete a key.
- */
-export function isComplete({ record, source, group }: Letter): boolean {
-  const { key, value } = record.encoded;
-  if (record.header(`${deadLetterPrefix}omitted`) !== undefined) return false;
-  return (
-    value !== null ||
-    (key !== null && String(key) !== `${group}/${source?.topic}-${source?.partition}@${source?.offset}`)
-  );
-}
-
-/**
  * Whether the record at a dead letter's source offset is the one that failed, and not one of a recreated or imported
  * topic. Undefined if the dead letter has nothing to tell by.
  */

@@ -3,14 +3,16 @@ import { topicName } from '../admin/topic-name.ts';
 import { linkOf } from '../cluster/link-of.ts';
 import type { Cluster } from '../cluster.ts';
 import { DecodedRecord, type RecordFrom } from '../consumer/read/received-record.ts';
+import { toCompressed } from '../handlers/dead-letter.ts';
 import type { OutgoingRecord } from '../records/outgoing-record.ts';
 import { toTopic } from '../records/topics/subscription.ts';
+import type { Topic } from '../records/topics/topic.ts';
 import { ClientError, invalid } from '../support/errors/client-error.ts';
 import { check, strictly } from '../support/options/schemas.ts';
-import type { AnyRecord, DeadLetter } from './dead-letter.ts';
+import { type AnyRecord, type DeadLetter, isComplete } from './dead-letter.ts';
 import { selectDeadLetters } from './list.ts';
 import { type NamedTopic, type ReplayOptions, readReplayOptions, topicRule } from './options.ts';
-import { findOriginals, isComplete, isOriginal } from './originals.ts';
+import { findOriginals, isOriginal } from './originals.ts';
 import { Receipts } from './receipts.ts';
 
 /** What `replayDeadLetters` has done. */
@@ -93,11 +95,12 @@ class Replay {
     this.#partitions ??= await this.#prepare();
     const incomplete = letters.filter((letter) => !isComplete(letter));
     const originals = await findOriginals(this.#cluster, this.#source, incomplete);
+    const target = await toCompressed(linkOf(this.#cluster), this.#destination);
     const sent: AnyRecord[] = [];
     const outcomes = await Promise.allSettled(
       letters.map(async (letter) => {
         const { partition, offset } = letter.record;
-        const reason = await this.#sendOne(letter, isComplete(letter) ? letter.record : originals.get(letter));
+        const reason = await this.#sendOne(target, letter, isComplete(letter) ? letter.record : originals.get(letter));
         if (reason === undefined) sent.push(letter.record);
         else this.skipped.push({ partition, offset, reason });
       }),
@@ -108,7 +111,7 @@ class Replay {
   }
 
   /** @returns the reason why this record can never be sent, if there is one */
-  async #sendOne(letter: Letter, content: AnyRecord | undefined): Promise<string | undefined> {
+  async #sendOne(target: Topic, letter: Letter, content: AnyRecord | undefined): Promise<string | undefined> {
     const { source } = letter;
     const isRight = content !== undefined && (content === letter.record || isOriginal(letter, content));
     if (content === undefined || isRight === false)
@@ -119,7 +122,7 @@ class Replay {
     const isSamePartition = this.#destination === this.#source && (source?.partition ?? 0) < (this.#partitions ?? 0);
     try {
       const record = { ...toReplayed(content), partition: isSamePartition ? source?.partition : undefined };
-      const { isDuplicate } = await this.#cluster.send(this.#destination, record);
+      const { isDuplicate } = await this.#cluster.send(target, record);
       return isDuplicate ? `the queue ${this.#destination} has a job with its id` : undefined;
     } catch (thrown) {
       if (thrown instanceof ClientError && isAboutRecord(thrown)) return thrown.message;

@@ -94,12 +94,20 @@ export function toDeadLetter(failed: FailedRecord, omission: Omission | undefine
   return { key: `${record.topic}-${record.partition}-${record.offset}`, value: null, headers };
 }
 
-/**
- * The dead-letter topic without its codecs, because a failed record may not fit any. It is always compressed, because
- * the record may have fitted its own topic only that way.
- */
-export async function toTarget(link: ClusterLink, topic: string | Topic<AnyCodec, AnyCodec>): Promise<CompressedTopic> {
+/** The dead-letter topic, as {@link toCompressed} returns it. */
+export function toTarget(link: ClusterLink, topic: string | Topic<AnyCodec, AnyCodec>): Promise<CompressedTopic> {
   void warnIfCompacted(link, topicName(topic));
+  return toCompressed(link, topic);
+}
+
+/**
+ * A topic without its codecs, because a failed record may not fit any. It is always compressed, because the record may
+ * have fitted its own topic only that way.
+ */
+export async function toCompressed(
+  link: ClusterLink,
+  topic: string | Topic<AnyCodec, AnyCodec>,
+): Promise<CompressedTopic> {
   const batchCodec = link.settings.compression === 'none' ? await loadCodec('gzip') : undefined;
   return { ...(typeof topic === 'string' ? { name: topic } : topic), key: raw, value: raw, batchCodec };
 }

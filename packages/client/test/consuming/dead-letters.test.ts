@@ -286,3 +286,10 @@ it('makes no dead letter while a handler waits out an outage', async () => {
   await expect.poll(() => stored.length).toBe(3);
   expect(await real.values(dead)).toEqual([]);
 });
+
+it('replays a record that fits its topic only compressed', async () => {
+  const { cluster, source, dead } = await fail([{ value: 'x'.repeat(5000) }]);
+  const to = await real.topic(1, { 'max.message.bytes': 2000 });
+  expect(await replayDeadLetters(cluster, dead, { source, to })).toEqual({ replayed: 1, skipped: [] });
+  expect(await real.values(to)).toEqual(['x'.repeat(5000)]);
+});

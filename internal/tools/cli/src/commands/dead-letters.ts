@@ -1,5 +1,5 @@
 import type { Cluster, DeadLetter, DeadLetterFilter } from '@streambus/client';
-import { toError } from '@streambus/runtime';
+import { nameSome, toError } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
@@ -18,6 +18,7 @@ import { readTime } from '../client/start-position.ts';
 import { createTransport } from '../client/transport.ts';
 import { explain, requireTopics } from '../client/unknown-topic.ts';
 import { countOption, onlyOnce } from '../options/options.ts';
+import { toWarning } from '../options/strict.ts';
 import { printResult } from '../output/result.ts';
 import { formatTable, toCell } from '../output/table.ts';
 import { advise, type OnWarning } from '../output/warning.ts';
@@ -226,7 +227,12 @@ async function withSelection(
   let opened: RecordDecoder | undefined;
   const decoder = (): RecordDecoder => (opened ??= createRecordDecoder(registry, connection, notice));
   using _decoder = { [Symbol.dispose]: () => opened?.close() };
-  const matches = filter && createLetterMatcher(filter, decoder(), notice);
+  const untested: string[] = [];
+  const matches =
+    filter &&
+    createLetterMatcher(filter, decoder(), notice, ({ record }) =>
+      untested.push(`${record.partition}-${record.offset}`),
+    );
   await using cluster = await openClient(connection, { timeoutMs });
   const signal = context.stopSignal();
   const sinceDate = since === undefined ? undefined : new Date(since);
@@ -241,6 +247,10 @@ async function withSelection(
       throw new CliError('CLI_FAILED', `${what}: ${error.message}`);
     throw await explain(thrown, what, connection, topics);
   }
+  if (untested.length === 0) return;
+  const problem = `--filter left out ${countLetters(untested.length)} without the part of the record that it tests: ${nameSome(untested, maxShownItems)}; select them by their error, or by partition and offset`;
+  if (options.strict) throw new CliError('CLI_FAILED', problem);
+  notice(toWarning(problem), 'SB_DEAD_LETTER_INCOMPLETE');
 }
 
 /** Says what the topic has instead, which shows a misspelled source and an earlier replay. */
@@ -282,7 +292,7 @@ function toTable(letters: readonly ReturnType<typeof toJson>[]): string {
 }
 
 function toJson(
-  { record, source, group, attempts, message, cause, isReplayed, isDismissed = false }: DeadLetter,
+  { record, source, group, attempts, message, cause, isReplayed, isDismissed = false, omitted }: DeadLetter,
   { key, value }: Pick<ConsumedRecord, 'key' | 'value'>,
 ) {
   return {
@@ -298,6 +308,7 @@ function toJson(
     isDismissed,
     key: toJsonText(key),
     value: toJsonText(value),
+    ...(omitted && { omitted }),
   };
 }
 

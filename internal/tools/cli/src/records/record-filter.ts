@@ -3,12 +3,16 @@ import { InvalidArgumentError } from 'commander';
 import { CliError } from '../base/errors.ts';
 import { bytesOf, type ConsumedRecord } from './record.ts';
 
+type IsMissing = (part: 'key' | 'value' | 'headers', header?: string) => boolean;
+
 /** Decides whether a record is printed. */
 export interface RecordFilter {
   (record: ConsumedRecord): boolean;
   /** Why it may match more than its author expects. */
   readonly advice?: string | undefined;
   readonly expression?: string;
+  /** Like a call, but undefined if a condition reads a missing part. Plain text is searched in the other parts. */
+  readonly ifKnown?: (record: ConsumedRecord, isMissing: IsMissing) => boolean | undefined;
 }
 
 /** Reads `--filter`: an expression of the console. Times without a zone are local, as those of `--since` are. */
@@ -18,7 +22,9 @@ export function filterOption(expression: string): RecordFilter {
     const filter = compileFilter(expression, { timeZone });
     if (filter === undefined) return () => true;
     const matches = (record: ConsumedRecord): boolean => filter(toFilterable(record));
-    return Object.assign(matches, { expression, advice: adviseOnFilter(expression) });
+    const ifKnown = (record: ConsumedRecord, isMissing: IsMissing) =>
+      applyIfKnown(filter, toFilterable(record), isMissing);
+    return Object.assign(matches, { expression, ifKnown, advice: adviseOnFilter(expression) });
   } catch (thrown) {
     if (thrown instanceof FilterError) throw new InvalidArgumentError(`${thrown.message}.`);
     throw thrown;
@@ -32,6 +38,29 @@ export function checkStrictFilter(filter: RecordFilter | undefined, { strict }: 
   } catch (thrown) {
     throw thrown instanceof FilterError ? new CliError('CLI_USAGE', thrown.message) : thrown;
   }
+}
+
+function applyIfKnown(
+  filter: (record: Filterable) => boolean,
+  record: Filterable,
+  isMissing: IsMissing,
+): boolean | undefined {
+  let isKnown = true;
+  const read = <Content>(content: Content, ...part: Parameters<IsMissing>): Content => {
+    if (isMissing(...part)) isKnown = false;
+    return content;
+  };
+  const result = filter({
+    ...record,
+    get key() {
+      return read(record.key, 'key');
+    },
+    get value() {
+      return read(record.value, 'value');
+    },
+    headers: (name) => read(record.headers(name), 'headers', name),
+  });
+  return isKnown ? result : undefined;
 }
 
 function toFilterable(record: ConsumedRecord): Filterable {

@@ -1,4 +1,5 @@
 import type { DeadLetter } from '@streambus/client';
+import { deadLetterPrefix } from '@streambus/client/admin';
 import { readFrame } from '@streambus/schemas';
 import type { OnWarning } from '../../output/warning.ts';
 import type { ConsumedRecord } from '../../records/record.ts';
@@ -21,11 +22,14 @@ export function letterFilterOption(expression: string): LetterFilter {
 /**
  * Applies a filter to decoded records, as the console does. A dead letter whose fields cannot be read is not selected:
  * `value.status != cancelled` would hold for it, whatever its status.
+ *
+ * @param onOmitted - receives those that lack a part which the filter reads
  */
 export function createLetterMatcher(
   { matches, structured }: LetterFilter,
   decoder: RecordDecoder,
   notice: OnWarning,
+  onOmitted: (letter: DeadLetter) => void,
 ): (letter: DeadLetter) => Promise<boolean> {
   if (matches.advice !== undefined) notice(matches.advice, 'SB_AMBIGUOUS_FILTER');
   return async (letter) => {
@@ -34,7 +38,15 @@ export function createLetterMatcher(
     const key = structured.includes('key') ? raw.key : null;
     const [decoded = raw] = await decoder.decode([{ ...raw, key }]);
     if (structured.some((part) => decoded[part] === raw[part] && hasSchema(raw, part))) return false;
-    return matches({ ...decoded, key: decoded.key ?? raw.key });
+    const record = { ...decoded, key: decoded.key ?? raw.key };
+    const { omitted } = letter;
+    if (omitted === undefined || matches.ifKnown === undefined) return matches(record);
+    const result = matches.ifKnown(
+      record,
+      (part, header) => omitted.includes(part) && !header?.startsWith(deadLetterPrefix),
+    );
+    if (result === undefined) onOmitted(letter);
+    return result === true;
   };
 }
 

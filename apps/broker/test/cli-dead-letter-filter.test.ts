@@ -1,0 +1,34 @@
+import { useBroker } from '@streambus-testing/broker';
+import { beforeAll, expect, it } from 'vitest';
+
+const { run } = useBroker();
+
+function letter(key: string | null, more = {}): string {
+  const fields = { topic: 'orders', partition: '0', offset: '0', message: 'refused', ...more };
+  const headers = Object.entries(fields).map(([name, value]) => ({ key: `__dlq.errors.${name}`, value }));
+  return `${JSON.stringify({ key, value: null, headers })}\n`;
+}
+
+beforeAll(async () => {
+  await run('topics create failed --partitions 1');
+  // A tombstone, a record that was too large, and only a position.
+  await run('produce failed --from-json', letter('ann') + letter('ann', { omitted: 'value' }) + letter(null));
+});
+
+it.each([
+  ['value.env != prod', [0]],
+  ['key != bob', [0, 1]],
+  ['headers.env != prod', [0, 1]],
+  ['refused', [0, 1, 2]],
+])('%s selects only dead letters that have what it tests', async (filter, offsets) => {
+  const { stdout, stderr } = await run(['dead-letters', 'list', 'failed', '--json', '--filter', filter]);
+  expect(JSON.parse(stdout)).toMatchObject(offsets.map((offset) => ({ offset })));
+  expect(stderr.includes('[SB_DEAD_LETTER_INCOMPLETE]')).toBe(offsets.length < 3);
+});
+
+it('fails with --strict, and dismisses none of them', async () => {
+  const filter = 'offset > 0 and value.env != prod';
+  expect(await run(['dead-letters', 'dismiss', 'failed', '--strict', '--filter', filter])).toMatchObject({ code: 1 });
+  const { stdout } = await run('dead-letters list failed --json');
+  expect(JSON.parse(stdout)).toMatchObject([{}, { omitted: ['value'] }, { omitted: ['key', 'value', 'headers'] }]);
+});
