@@ -51,7 +51,7 @@ export interface GroupLag {
 /**
  * Where a group continues in each partition. `by` and `byMs` are relative to its position; negative values go back.
  *
- * `by` counts records, and `last` is a number of records before the end.
+ * `by` counts offsets, as the lag does, or committed records with `keepFinished`. `last` is a number of records before the end.
  */
 export type ResetPosition =
   | Position
@@ -143,7 +143,7 @@ export async function resetGroupOffsets(
     // Only the partitions that are reset need a leader.
     const selectedNames = new Set(selected.map(partitionName));
     throwIfAny(new Map([...read.leaderErrors].filter(([name]) => selectedNames.has(name))));
-    if (selected.length > 0) return planReset(transport, group, progress, selected, target, keepFinished);
+    if (selected.length > 0) return planReset(transport, group, progress, selected, target, keepFinished, dryRun);
     throw new ClientError('CLIENT_INVALID', `cannot ${what}: it has no committed offsets, and no topics are specified`);
   });
   if (dryRun) return partitions;

@@ -127,3 +127,28 @@ it('skips the first records of a failed batch, from onError', async () => {
     [3, 7],
   ]);
 });
+
+it('neither skips nor counts transaction markers and aborted records', async () => {
+  const [topic, group, cluster] = [await real.topic(), unique('g'), real.connect()];
+  for (const value of ['a', 'aborted', 'stuck', 'b']) {
+    const sent = cluster.transaction(group, async (transaction) => {
+      await transaction.send(topic, { key: value, value });
+      if (value === 'aborted') throw new Error(value);
+    });
+    await (value === 'aborted' ? expect(sent).rejects.toThrow(value) : sent);
+  }
+  const seen: number[] = [];
+  const consumer = cluster.run(topic, { group }, ({ offset }) => {
+    if (seen.push(offset) === 2) throw later();
+  });
+  await expect.poll(() => seen).toEqual([0, 4, 6]);
+  await consumer.close();
+  const { admin } = cluster;
+  expect(await admin.resetGroupOffsets(group, { by: 1 }, keep)).toMatchObject([
+    { to: 5, effect: { skipped: 1, repeated: 0, kept: 1 } },
+  ]);
+  await admin.resetGroupOffsets(group, 'end');
+  expect(await admin.resetGroupOffsets(group, { by: -4 }, { dryRun: true })).toMatchObject([
+    { to: 4, effect: { repeated: 2 } },
+  ]);
+});

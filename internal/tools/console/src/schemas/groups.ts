@@ -141,7 +141,8 @@ export const resetResult = z.object({
           kept: z.number().describe('records from `to` on that stay finished'),
         })
         .optional()
-        .describe('present if a consumer group has finished records after `from`'),
+        .describe('present if records after `from` are finished, or offsets have gaps'),
+      isUpperBound: z.literal(true).optional().describe('the records were not counted, so the effect counts offsets'),
       mayRepeat: z
         .literal(true)
         .optional()

@@ -1,5 +1,4 @@
 import {
-  countWithin,
   decodeFinishedRanges,
   encodeFinishedRanges,
   epochsFrom,
@@ -7,14 +6,16 @@ import {
   hasFinishedRanges,
   maxMetadataBytes,
   mergeRanges,
+  type OffsetRange,
 } from '../../records/finished-ranges.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { invalid } from '../../support/errors/client-error.ts';
+import { type CountRecords, countOffsets } from './count-records.ts';
 import type { CommittedOffset } from './group-offsets.ts';
 import type { ClusterMetadata } from './metadata.ts';
 import { partitionName } from './partitions.ts';
 
-/** What a reset does to the records of a partition. Like the lag, it counts offsets, including transaction markers. */
+/** What a reset does to the committed records of a partition. */
 export interface ResetEffect {
   /** The unfinished records before the new offset. */
   readonly skipped: number;
@@ -60,6 +61,7 @@ export function planFinished(
   cluster: ClusterMetadata | undefined,
   move: Move,
   keepFinished: boolean,
+  count: CountRecords = countOffsets,
 ): FinishedPlan {
   const { partition, to, end } = move;
   const from = committed.offset;
@@ -76,9 +78,11 @@ export function planFinished(
   const commit = { group, partition, offset: to, leaderEpoch: -1 };
   const rest = { ...finished, ranges: mergeRanges(finished.ranges, to), epochs: epochsFrom(finished.epochs, to) };
   const metadata = keepFinished ? encodeFinishedRanges(rest, commit, maxMetadataBytes) : null;
+  const countWithin = (ranges: readonly OffsetRange[], first: number, limit: number): number =>
+    ranges.reduce((sum, range) => sum + count(Math.max(range.from, first), Math.min(range.to, limit)), 0);
   // The encoding leaves out ranges that do not fit.
   const kept = countWithin(decodeFinishedRanges(metadata, commit)?.ranges ?? [], to, end);
-  const skipped = Math.max(0, to - from) - countWithin(finished.ranges, from, to);
-  const repeated = Math.max(0, Math.min(from, end) - to) + countWithin(finished.ranges, to, end) - kept;
+  const skipped = count(from, to) - countWithin(finished.ranges, from, to);
+  const repeated = count(to, Math.min(from, end)) + countWithin(finished.ranges, to, end) - kept;
   return { effect: { skipped, repeated, kept }, metadata };
 }

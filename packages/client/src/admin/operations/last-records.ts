@@ -87,7 +87,7 @@ async function countRecords(
 }
 
 /** The last batch of a Fetch response may be truncated. */
-function* completeBatches(bytes: Uint8Array): Generator<Uint8Array> {
+export function* completeBatches(bytes: Uint8Array): Generator<Uint8Array> {
   for (let at = 0; bytes.length - at >= batchHeaderBytes; ) {
     const end = at + batchBytes(bytes, at);
     if (end > bytes.length) return;
@@ -114,7 +114,7 @@ async function offsetInBatch(
   return Math.max(start, records[index]?.offset ?? baseOffset + index);
 }
 
-async function firstBatchRecords({ bytes }: FetchedBatches) {
+export async function firstBatchRecords({ bytes }: Pick<FetchedBatches, 'bytes'>) {
   const [batch] = completeBatches(bytes);
   if (batch === undefined) return [];
   const codec = await createCompression().load(batchCompression(batch) ?? 'none');
@@ -158,17 +158,21 @@ const lastVersionWithNames = 12;
 const maxRemoteAttempts = 60;
 
 /** Returns no batches only if the log has none from this offset on. */
-async function fetchBatches(
+export async function fetchBatches(
   transport: AdminTransport,
   source: LedPartition,
   fetchOffset: number,
-  { maxBytes, committed }: { readonly maxBytes: number; readonly committed: boolean },
+  {
+    maxBytes,
+    committed,
+    attempts = maxRemoteAttempts,
+  }: { readonly maxBytes: number; readonly committed: boolean; readonly attempts?: number | undefined },
 ): Promise<FetchedBatches> {
   const { topic, partition, leader: broker } = source;
   const topics = [{ topic, partitions: [{ partition, fetchOffset, partitionMaxBytes: maxBytes }] }];
   const request = { maxWaitMs: 0, minBytes: 0, maxBytes, isolationLevel: committed ? 1 : 0, topics };
   const what = `cannot read ${partitionName(source)}`;
-  for (let attempt = 0; attempt < maxRemoteAttempts; attempt++) {
+  for (let attempt = 0; attempt < attempts; attempt++) {
     const response = await transport.call({ broker }, apis.fetch, request, { maxVersion: lastVersionWithNames });
     const entry = response.responses[0]?.partitions[0];
     // A broker returns no partitions to a client that exceeds its quota.

@@ -20,6 +20,7 @@ function transportOf({ startOffset, finished, end: firstEnd, arriving }: ShareLo
   const respond = (key: number, request: unknown): object => {
     if (key === apis.metadata.key)
       return { errorCode: 0, brokers: [], topics: [{ errorCode: 0, name: 'jobs', partitions: [partition] }] };
+    if (key === apis.fetch.key) return { responses: [], throttleTimeMs: 1 };
     if (key === apis.listOffsets.key) {
       const { topics } = request as { topics: { partitions: { timestamp: number }[] }[] };
       const offset = topics[0]?.partitions[0]?.timestamp === logStart ? 0 : end;
@@ -42,7 +43,7 @@ it.each([
   const progress = (await readProgress(transport, [group])).values.get('workers') ?? [];
   const selected = [{ topic: 'jobs', partition: 0, leader: 1 }];
   const plan = await planReset(transport, group, progress, selected, { kind: 'byRecords', records: -2 });
-  expect(plan.partitions).toMatchObject([{ from, to: from - 2 }]);
+  expect(plan.partitions).toMatchObject([{ from, to: from - 2, isUpperBound: true }]);
 });
 
 it.each([

@@ -3,7 +3,8 @@ import { hasFinishedRanges } from '../../records/finished-ranges.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { ClientError, invalid } from '../../support/errors/client-error.ts';
 import { protocolError } from '../../support/errors/protocol-error.ts';
-import { type FinishedPlan, planFinished, type ResetEffect } from './finished-records.ts';
+import { type CountRecords, findOffsetAfter, RecordCounter } from './count-records.ts';
+import { type FinishedPlan, finishedRangesOf, planFinished, type ResetEffect } from './finished-records.ts';
 import { type CommittedOffset, fetchGroupOffsets, fetchOffsets, type OffsetToCommit } from './group-offsets.ts';
 import type { GroupRef } from './groups.ts';
 import { findLastOffset, timestampAt } from './last-records.ts';
@@ -21,7 +22,7 @@ export type OffsetTarget =
   | { readonly kind: 'time'; readonly timestamp: number | bigint }
   /** Before the last committed records. */
   | { readonly kind: 'last'; readonly records: number | bigint }
-  /** Relative to the current position. Negative numbers go back. */
+  /** Relative to the current position, in offsets. Negative numbers go back. */
   | { readonly kind: 'byRecords'; readonly records: number }
   /** Relative to the timestamp of the record at the current position, or to now if there is none. */
   | { readonly kind: 'byTime'; readonly ms: number; readonly nowMs: number }
@@ -42,8 +43,10 @@ export interface PlannedOffset extends TopicPartition {
   readonly to: number;
   /** Set if the group is already at `to`, but an open transaction may commit another offset, which the reset overrides. */
   readonly isPending?: true;
-  /** Present if a consumer group has finished records after `from`, so that the two offsets do not tell the effect. */
+  /** Present if the two offsets do not tell the effect: records after `from` are finished, or a preview found gaps. */
   readonly effect?: ResetEffect;
+  /** Set if the records were too many to count, or unreadable. The effect then counts offsets, which can have gaps. */
+  readonly isUpperBound?: true;
   /** Set if an unknown number of finished records after `from` may be processed again, as in a share group. */
   readonly mayRepeat?: true;
 }
@@ -64,6 +67,7 @@ export interface ResetPlan {
  *
  * @param progress - the current progress of the group
  * @param keepFinished - whether the finished records after the new offsets stay finished
+ * @param isPreview - whether records are counted also in partitions without finished ones
  * @throws ClientError as {@link planFinished}, {@link findRanges} and {@link resolveTarget}
  */
 export async function planReset(
@@ -73,6 +77,7 @@ export async function planReset(
   selected: readonly LedPartition[],
   target: OffsetTarget,
   keepFinished = false,
+  isPreview = true,
 ): Promise<ResetPlan> {
   await refuseQueue(transport, group, selected);
   const isShare = group.type === 'share';
@@ -89,23 +94,44 @@ export async function planReset(
     const name = partitionName(range);
     return { ...range, name, from: positionOf(latest.get(name), current.get(name)) };
   });
-  const resolved = await resolveTarget(transport, ranges, target);
+  const resolved = await resolveTarget(
+    transport,
+    ranges,
+    keepFinished ? await skipGaps(transport, ranges, target) : target,
+  );
   const unmoved = resolved.filter(({ from, to }) => from === to);
   const stable = await fetchStable(transport, group, unmoved);
-  const planned = resolved.map((move) => {
+  const counter = new RecordCounter(transport);
+  const planned = await mapFetching(resolved, async (move) => {
     const { name, topic, partition, from, to, end } = move;
     const committed = latest.get(name);
+    const finishedEnd = committed && finishedRangesOf(group.group, committed, cluster)?.ranges.at(-1)?.to;
+    const isCounted = from !== null && (isPreview || finishedEnd !== undefined);
+    const count = isCounted
+      ? await counter.read(move, {
+          from: Math.max(move.start, Math.min(from, to)),
+          to: Math.min(end, Math.max(from, to, finishedEnd ?? 0)),
+        })
+      : undefined;
     const { metadata, ...finished }: FinishedPlan =
       committed === undefined
         ? {}
         : isShare
           ? planShare(committed, move)
-          : planFinished(group.group, committed, cluster, move, keepFinished);
+          : planFinished(group.group, committed, cluster, move, keepFinished, count);
     const isPending = !isShare && from === to && stable.get(name)?.offset !== to;
     const isAhead = isShare ? to < end : hasFinishedRanges(committed?.metadata ?? null);
     const isRestarted = from === to && isAhead && !keepFinished;
     const isChanged = from !== to || committed?.offset !== to || isRestarted || isPending;
-    const shown: PlannedOffset = { topic, partition, from, to, ...(isPending && { isPending }), ...finished };
+    const shown: PlannedOffset = {
+      topic,
+      partition,
+      from,
+      to,
+      ...(isPending && { isPending }),
+      ...(isCounted && describeMove(from, to, count)),
+      ...finished,
+    };
     return { name, shown, isRestarted, changes: isChanged ? [{ topic, partition, offset: to, metadata }] : [] };
   });
   return {
@@ -113,6 +139,35 @@ export async function planReset(
     changes: planned.flatMap(({ changes }) => changes),
     restarted: new Set(planned.filter(({ isRestarted }) => isRestarted).map(({ name }) => name)),
   };
+}
+
+/** The position before a stuck record may be a transaction marker, so a move by one offset would not skip the record. */
+async function skipGaps(
+  transport: AdminTransport,
+  ranges: readonly PartitionRange[],
+  target: OffsetTarget,
+): Promise<OffsetTarget> {
+  if (target.kind !== 'byRecords' || target.records <= 0) return target;
+  const offsets = await mapFetching(ranges, async (range) => {
+    const from = requirePosition(range);
+    // A stuck record that has expired must not be replaced by the next one.
+    const to =
+      from < range.start
+        ? from + target.records
+        : await findOffsetAfter(transport, range, { from, to: range.end }, target.records);
+    return [partitionName(range), Math.min(to, range.end)] as const;
+  });
+  return { kind: 'listed', offsets: new Map(offsets) };
+}
+
+function describeMove(
+  from: number,
+  to: number,
+  count: CountRecords | undefined,
+): Pick<PlannedOffset, 'effect' | 'isUpperBound'> {
+  if (count === undefined) return { isUpperBound: true };
+  const effect = { skipped: count(from, to), repeated: count(to, from), kept: 0 };
+  return effect.skipped - effect.repeated === to - from ? {} : { effect };
 }
 
 /** The lag of a share group shows whether records after its start offset are finished, but not which ones. */
@@ -231,10 +286,19 @@ async function lookUp(
 
 const fetchesInFlight = 16;
 
+async function mapFetching<Item, Result>(
+  items: readonly Item[],
+  fetch: (item: Item) => Promise<Result>,
+): Promise<Result[]> {
+  const results: Result[] = [];
+  for (const some of inBatches(items, fetchesInFlight)) results.push(...(await Promise.all(some.map(fetch))));
+  return results;
+}
+
 async function fetchEach(ranges: readonly PartitionRange[], fetch: (range: PartitionRange) => Promise<number>) {
-  const values = new Map<string, number>();
-  for (const some of inBatches(ranges, fetchesInFlight))
-    await Promise.all(some.map(async (range) => values.set(partitionName(range), await fetch(range))));
+  const values = new Map(
+    await mapFetching(ranges, async (range) => [partitionName(range), await fetch(range)] as const),
+  );
   return (range: PartitionRange) => valueFor(values, range);
 }
 

@@ -57,9 +57,7 @@ export async function planGroupReset(
   const ofExpired = `the records at the saved offsets of ${listNames(expired)} are deleted, so the group continues after them`;
   // A file does not say which records were finished, so they cannot be restored.
   const partitions = plan.partitions.map((each) =>
-    each.effect === undefined && target.withFinished?.has(partitionName(each))
-      ? { ...each, mayRepeat: true as const }
-      : each,
+    target.withFinished?.has(partitionName(each)) ? { ...each, mayRepeat: true as const } : each,
   );
   return { ...plan, partitions, deletions, problems: expired.length === 0 ? problems : [...problems, ofExpired] };
 }

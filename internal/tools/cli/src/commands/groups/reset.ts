@@ -80,7 +80,7 @@ export function defineReset(command: Command, context: CliContext): void {
       timeOption(text, context.clock.wallTimeMs()),
     )
     .option('--last <N>', 'to N records before the end of each partition', countOption(0))
-    .option('--by <CHANGE>', 'back by records (-100) or by a duration (-2h), or forward (100, 2h)', (text) =>
+    .option('--by <CHANGE>', 'back by offsets (-100) or by a duration (-2h), or forward (100, 2h)', (text) =>
       changeOption(text, context.clock.wallTimeMs()),
     )
     .option(
@@ -241,16 +241,20 @@ function formatPlan({ partitions, restarted, deletions }: GroupResetPlan, option
     : table;
 }
 
-function describeEffect({ from, to, isPending, effect, mayRepeat }: PlannedOffset, isRestarted: boolean): string {
+function describeEffect(
+  { from, to, isPending, effect, mayRepeat, isUpperBound }: PlannedOffset,
+  isRestarted: boolean,
+): string {
   const distance = to - (from ?? to);
   const { skipped, repeated, kept } = effect ?? { skipped: distance, repeated: -distance, kept: 0 };
+  const bound = isUpperBound ? 'up to ' : '';
   const parts = [
     from === null && 'starts there',
     isPending && 'overrides an open transaction',
     isRestarted && 'reads all from there',
-    distance > 0 && `skips ${mayRepeat ? 'up to ' : ''}${skipped}`,
-    repeated > 0 && `reads ${repeated} again`,
-    kept > 0 && `keeps ${kept} finished`,
+    distance > 0 && `skips ${mayRepeat ? 'up to ' : bound}${skipped}`,
+    repeated > 0 && `reads ${bound}${repeated} again`,
+    kept > 0 && `keeps ${bound}${kept} finished`,
     mayRepeat && !isRestarted && 'repeats any later finished records',
   ];
   return parts.filter(Boolean).join(', ') || 'stays';

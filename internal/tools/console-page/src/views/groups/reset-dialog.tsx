@@ -169,14 +169,22 @@ function requestOf(kind: Target, fields: FormData): ResetRequest {
   return { ...common, to: { kind } };
 }
 
-function describeEffect({ from, to, isPending, effect, mayRepeat }: ResetResult['partitions'][number]): string[] {
+function describeEffect({
+  from,
+  to,
+  isPending,
+  effect,
+  mayRepeat,
+  isUpperBound,
+}: ResetResult['partitions'][number]): string[] {
   if (from === null) return [];
+  const bound = isUpperBound ? 'up to ' : '';
   const { skipped, repeated, kept } = effect ?? { skipped: to - from, repeated: from - to, kept: 0 };
   const parts = [
     isPending && 'overrides an open transaction',
-    to > from && `skips ${mayRepeat ? 'up to ' : ''}${formatCount(skipped)}`,
-    repeated > 0 && `reads ${formatCount(repeated)} again`,
-    kept > 0 && `keeps ${formatCount(kept)} finished`,
+    to > from && `skips ${mayRepeat ? 'up to ' : bound}${formatCount(skipped)}`,
+    repeated > 0 && `reads ${bound}${formatCount(repeated)} again`,
+    kept > 0 && `keeps ${bound}${formatCount(kept)} finished`,
     mayRepeat && 'repeats any later finished records',
   ].filter((part) => typeof part === 'string');
   return parts.length === 0 ? ['reads all from there'] : parts;
