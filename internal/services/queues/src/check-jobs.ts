@@ -87,6 +87,9 @@ export async function checkJobs(
   return { kind: 'refused', code: 'INVALID_RECORD', message: first.message, recordErrors };
 }
 
+/** So many uncommitted rows of a partition need no budget, so that a full broker still takes duplicates in transactions. */
+const freeUncommittedRows = 1000;
+
 interface Limits extends Pick<QueueSettings, 'maxJobs' | 'maxBytes'> {
   readonly dropsRepeats: boolean;
   /** How many more jobs the broker can hold. */
@@ -99,8 +102,8 @@ interface Limits extends Pick<QueueSettings, 'maxJobs' | 'maxBytes'> {
 
 /** Whether this many more jobs and bytes fit. Batches that are being replicated are not counted yet. */
 export function hasCapacity(table: JobTable, jobs: number, bytes: number, limits: Limits): boolean {
-  const room = Math.min(limits.maxJobs - table.size, limits.brokerRoom);
-  return (jobs === 0 || jobs <= room) && (bytes === 0 || table.bytes + bytes <= limits.maxBytes);
+  const room = Math.min(limits.maxJobs - table.size + table.surplus.jobs, limits.brokerRoom);
+  return (jobs === 0 || jobs <= room) && (bytes === 0 || table.bytes - table.surplus.bytes + bytes <= limits.maxBytes);
 }
 
 /**
@@ -108,6 +111,7 @@ export function hasCapacity(table: JobTable, jobs: number, bytes: number, limits
  * can hold, because each further list costs a round trip. A duplicate needs no room, and a replacement only the
  * difference in size.
  *
+ * @param uncommitted - the number of records, if they belong to a transaction. Until its end, duplicates take memory too
  * @returns the number of further jobs, if all fit
  */
 export async function checkCapacity(
@@ -116,7 +120,11 @@ export async function checkCapacity(
   table: JobTable,
   limits: Limits,
   clock: Clock,
+  uncommitted = 0,
 ): Promise<RefusedBatch | BudgetRefusal | number> {
+  const rows = table.count(rowStates.uncommitted) + uncommitted > freeUncommittedRows ? uncommitted : 0;
+  if (rows > Math.max(0, limits.brokerRoom))
+    return { kind: 'refused', code: 'POLICY_VIOLATION', ...explainFullBroker(name, table, limits) };
   const turns = createTurns(clock, undefined, recordsPerClockRead);
   const added = { jobs: 0, bytes: 0 };
   const recordErrors: RecordError[] = [];
@@ -137,7 +145,9 @@ export async function checkCapacity(
       recordErrors.push({ index, message: 'the queue is full' });
     }
   }
-  return reason === undefined ? added.jobs : { kind: 'refused', code: 'POLICY_VIOLATION', ...reason, recordErrors };
+  return reason === undefined
+    ? Math.max(added.jobs, rows)
+    : { kind: 'refused', code: 'POLICY_VIOLATION', ...reason, recordErrors };
 }
 
 function isDuplicate(
@@ -168,15 +178,23 @@ function explainFull(
   table: JobTable,
   added: { readonly jobs: number; readonly bytes: number },
   isNewJob: boolean,
-  { maxJobs, maxBytes, brokerRoom, brokerBytes, largestQueue }: Limits,
+  limits: Limits,
 ): Reason {
-  if (isNewJob && table.size + added.jobs >= maxJobs)
-    return describeFull(name, `${table.size + added.jobs}`, queueSettings.maxJobs, maxJobs);
-  if (isNewJob && added.jobs >= brokerRoom) {
-    const message = `the queue ${name} is full: the unfinished and failed jobs of all queues of its broker take ${Math.floor(brokerBytes)} bytes of memory, which is their part of memory.max.bytes or job.index.bytes; raise job.index.bytes, or remove jobs. This partition takes ${Math.round(memoryOf(table).bytes)} bytes`;
-    return { message, largestTopic: largestQueue() };
-  }
-  return describeFull(name, `${table.bytes + added.bytes} bytes of`, queueSettings.maxBytes, maxBytes);
+  const { maxJobs, maxBytes, brokerRoom } = limits;
+  const jobs = table.size - table.surplus.jobs + added.jobs;
+  if (isNewJob && jobs >= maxJobs) return describeFull(name, `${jobs}`, queueSettings.maxJobs, maxJobs);
+  if (isNewJob && added.jobs >= brokerRoom) return explainFullBroker(name, table, limits);
+  return describeFull(
+    name,
+    `${table.bytes - table.surplus.bytes + added.bytes} bytes of`,
+    queueSettings.maxBytes,
+    maxBytes,
+  );
+}
+
+function explainFullBroker(name: string, table: JobTable, { brokerBytes, largestQueue }: Limits): Reason {
+  const message = `the queue ${name} is full: the unfinished and failed jobs of all queues of its broker take ${Math.floor(brokerBytes)} bytes of memory, which is their part of memory.max.bytes or job.index.bytes; raise job.index.bytes, or remove jobs. This partition takes ${Math.round(memoryOf(table).bytes)} bytes`;
+  return { message, largestTopic: largestQueue() };
 }
 
 function withKeptIds(reason: Reason, table: JobTable): Reason {

@@ -6,7 +6,7 @@ import { type JobRequest, keyNameOf, statesOf } from './select-jobs.ts';
 import { type QueueResult, showJobs } from './show-jobs.ts';
 import type { ListingIndex } from './table/listing-index.ts';
 
-const rowsPerClockRead = 256;
+const rowsPerClockRead = 64;
 
 /** Counts the jobs of a key or of the partition in each state. @throws PartitionError */
 export async function countJobs(queue: LoadedQueue, request: JobRequest): Promise<QueueResult> {

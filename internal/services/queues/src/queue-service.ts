@@ -1,6 +1,7 @@
 import type { Replacement, SharedPartition } from '@streambus/handlers';
 import {
   batchHeaderBytes,
+  batchIsTransactional,
   createRecordProcessor,
   type ErrorName,
   errorCode,
@@ -138,9 +139,10 @@ export class QueueService {
     const { table } = log.state;
     const { hasIds, hasKeys } = checked;
     const limits = this.#limitsOf(queue, hasIds, hasKeys);
+    const uncommitted = batchIsTransactional(batch.bytes) ? batch.recordCount : 0;
     const jobs = hasCapacity(table, batch.recordCount, section.length, limits)
       ? batch.recordCount
-      : await checkCapacity(partition.topic, section, table, limits, this.#context.clock);
+      : await checkCapacity(partition.topic, section, table, limits, this.#context.clock, uncommitted);
     const refusal =
       typeof jobs !== 'number'
         ? jobs

@@ -1,7 +1,9 @@
 import { allJobStates, jobHeaders } from '@streambus/kafka';
 import { jobControlFromLevel } from '@streambus/metadata';
 import { describe, expect, it } from 'vitest';
+import { checkCapacity } from '../src/check-jobs.ts';
 import type { ShownState } from '../src/table/job-rows.ts';
+import { JobTable } from '../src/table/job-table.ts';
 import { day, disruptions, keyed, stepsOf } from './steps.ts';
 import { accept, createWorld, lockMs, reject, release, renew, type World } from './world.ts';
 
@@ -172,6 +174,45 @@ it.each(['active', 'failed'])(
     expect(await get('a')).toMatchObject({ value: 'second', state: 'waiting' });
   },
 );
+
+it.each([false, true])(
+  'an open transaction does not fill the queue by repeating an id; replace: %s',
+  async (replace) => {
+    await using world = await createWorld(1, { 'streambus.queue.max.jobs': '2' });
+    const { add } = stepsOf(world);
+    const [job, producer] = [
+      { value: 'a', id: 'a', replace },
+      { producerId: 7, producerEpoch: 0 },
+    ];
+    await add(job);
+    await world.clock.until(world.add([job, job, job], { ...producer, baseSequence: 0, isTransactional: true }));
+    await add({ value: 'b' });
+    await expect(add({ value: 'c' })).rejects.toThrow('it has 2 unfinished');
+    world.partition.endTransaction({ ...producer, coordinatorEpoch: 0, committed: true });
+    await world.clock.advance(100);
+    await expect(add({ value: 'c' })).rejects.toThrow('it has 2 unfinished');
+  },
+);
+
+it('charges many uncommitted records to the budget, even if none is a new job', async () => {
+  await using world = await createWorld(1);
+  const check = (records: number, brokerRoom: number) => {
+    const limits = {
+      maxJobs: 1,
+      maxBytes: 1,
+      dropsRepeats: true,
+      brokerRoom,
+      brokerBytes: 1,
+      largestQueue: () => 'jobs',
+    };
+    return checkCapacity('jobs', new Uint8Array(), new JobTable(1), limits, world.clock, records);
+  };
+  expect([await check(1000, 0), await check(1001, 1001), await check(1001, 1000)]).toMatchObject([
+    0,
+    1001,
+    { code: 'POLICY_VIOLATION' },
+  ]);
+});
 
 it('an add id repeats only an add of the same id', async () => {
   await using world = await createWorld(1);

@@ -153,3 +153,19 @@ it('keeps an aborted job, and deletes it by its age', async () => {
     });
   expect([await clear(0), await clear(1)]).toEqual([{ jobs: 0 }, { jobs: 1 }]);
 });
+
+it('aborts a running job by its ref together with its replacement', async () => {
+  const { names, job, mails } = openQueue();
+  const [started, release] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  onTestFinished(() => release.resolve());
+  await mails.add('old', { id: 'a' });
+  mails.work(() => {
+    started.resolve();
+    return release.promise;
+  });
+  await started.promise;
+  const { ref } = await job('a');
+  await mails.add('new', { id: 'a', replace: true, keepMs: hourMs });
+  await callApi(test.broker, queues.abort, { names: { ...names, id: ref } });
+  expect(await callApi(test.broker, queues.counts, { names })).toMatchObject({ waiting: 0, active: 0, cancelled: 2 });
+});

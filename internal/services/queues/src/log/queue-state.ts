@@ -225,7 +225,11 @@ export class QueueState {
       const row = this.table.add(job, features);
       if (replaces) this.table.mark(row, rowFlags.replaces);
       if (transaction === undefined) this.#admit(row, batchOffset, addedMs);
-      else transaction.push(row);
+      else {
+        transaction.push(row);
+        if (id !== undefined && this.#resumeFrom === undefined && isIdTaken(this.table, id, addedMs))
+          this.table.markSurplus(row);
+      }
       this.#jobsEndOffset = offset + 1;
       if (count % jobsPerStep === 0) yield;
     }

@@ -34,10 +34,12 @@ export const rowFlags = {
   replaces: 2,
   /** The job is waiting, and an active job has its id, or is a run of its serial schedule. */
   blocked: 4,
-  /** The job has failed, and a later job with its id has completed or failed. */
+  /** The job has failed, and a later job with its id has completed, failed or been aborted. */
   superseded: 8,
   /** The job is cancelled. Its row is active until its lease ends, and is then kept like a completed one. */
   cancelled: 16,
+  /** The row is uncommitted, and its id was taken when it was written. */
+  surplus: 32,
 } as const;
 
 /** The columns that a page allocates for its first value other than 0. */

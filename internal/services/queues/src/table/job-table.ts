@@ -66,6 +66,7 @@ export class JobTable {
   #keptCancelled = 0;
   #hasKeptIds = false;
   #blockedRows = 0;
+  readonly #surplus = { jobs: 0, bytes: 0 };
 
   constructor(hashSeed: number) {
     this.#seed = hashSeed;
@@ -81,6 +82,11 @@ export class JobTable {
   /** The size of those jobs. */
   get bytes(): number {
     return this.#allBytes - this.#completedBytes;
+  }
+
+  /** The part of {@link size} and {@link bytes} that commits will probably drop. It takes memory, but does not fill the queue. */
+  get surplus(): { readonly jobs: number; readonly bytes: number } {
+    return this.#surplus;
   }
 
   /** The number of the other completed jobs, and of the cancelled ones that are kept. */
@@ -218,6 +224,7 @@ export class JobTable {
     this.#counts[before] = this.count(before) - 1;
     this.#counts[state] = this.count(state) + 1;
     if (before === rowStates.completed) this.#countCompleted(row, -1);
+    if (this.#surplus.jobs > 0 && this.has(row, rowFlags.surplus)) this.#countSurplus(row, -1);
     if (this.#aborted.size > 0) this.#aborted.delete(row);
     if (this.#blockedRows > 0 && this.has(row, rowFlags.blocked)) this.#blockedRows--;
     page.state[slot] = state;
@@ -242,6 +249,17 @@ export class JobTable {
     this.#evictableJobs += change;
     this.#completedBytes += change * this.get(row, 'sizeBytes');
     if (this.has(row, rowFlags.cancelled)) this.#keptCancelled += change;
+  }
+
+  markSurplus(row: number): void {
+    this.mark(row, rowFlags.surplus);
+    this.#countSurplus(row, 1);
+  }
+
+  #countSurplus(row: number, change: 1 | -1): void {
+    this.#surplus.jobs += change;
+    // A replacement may be larger than the job that it drops.
+    if (!this.has(row, rowFlags.replaces)) this.#surplus.bytes += change * this.get(row, 'sizeBytes');
   }
 
   #countRun(row: number, change: number): void {

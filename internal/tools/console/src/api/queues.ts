@@ -295,7 +295,7 @@ function addJobRoutes(app: ConsoleApp, logger: Logger): void {
     },
     {
       route: queueRoutes.abort,
-      change: (cluster, queue, id) => cancelJob(cluster, queue, id, { abort: true }),
+      change: abortJob,
       permission: 'Write',
       states: 'unfinished',
     },
@@ -325,6 +325,12 @@ function addJobRoutes(app: ConsoleApp, logger: Logger): void {
         );
     });
   }
+}
+
+/** A ref names a running job without its replacement, which would start at once. */
+async function abortJob(cluster: AdminTransport, queue: string, id: string): Promise<string> {
+  const job = id.startsWith('@') ? await getJob(cluster, queue, id) : undefined;
+  return await cancelJob(cluster, queue, job?.state === 'active' ? job.id : id, { abort: true });
 }
 
 function failFor(queue: string, permission: string): (thrown: unknown) => never {

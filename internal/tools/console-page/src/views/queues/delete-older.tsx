@@ -4,7 +4,7 @@ import { Field } from '../../parts/field.tsx';
 import { notify } from '../../parts/notices.tsx';
 import { Text } from '../../parts/text.tsx';
 import { timeZone } from '../../parts/time.tsx';
-import { removeSelected } from './job-actions.ts';
+import { noteOnRemoval, removeSelected } from './job-actions.ts';
 import type { Selection } from './job-states.tsx';
 
 /** A button and its dialog, which deletes the selected jobs that ended before a time. */
@@ -44,6 +44,7 @@ export function DeleteOlder({ selection, onChange }: { readonly selection: Selec
           <Field label={`Ended before (${timeZone})`}>
             <input name="before" type="datetime-local" required />
           </Field>
+          <p>{noteOnRemoval(state)}</p>
         </FormDialog>
       )}
     </>

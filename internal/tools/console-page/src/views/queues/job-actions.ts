@@ -34,7 +34,7 @@ export function actionsOfJob(queue: string, summary: JobSummary, canAbort: boole
     confirmation: {
       action: 'Abort job',
       consequence:
-        "It is cancelled and not retried. Its handler's signal is aborted; a handler that ignores the signal runs to its end.",
+        "It is cancelled and not retried, and so is a replacement that waits for it. Its handler's signal is aborted; a handler that ignores the signal runs to its end.",
     },
     perform: request('POST', `jobs/${job}/abort`, 'Cancelled the job.'),
   };
@@ -92,6 +92,12 @@ export async function removeSelected({ queue, state, key }: Selection, beforeMs?
   return `Removed ${countOf(removed, 'job')}.`;
 }
 
+export function noteOnRemoval(state: Selection['state']): string {
+  return state === 'completed' || state === 'failed'
+    ? 'Jobs that were added with keepId can then be added again.'
+    : 'No record of them is kept.';
+}
+
 function removeOfKey(selection: Selection, key: string): RowAction {
   const { state } = selection;
   const jobs = `${state === 'all' ? 'waiting and delayed' : state} jobs`;
@@ -101,7 +107,7 @@ function removeOfKey(selection: Selection, key: string): RowAction {
     confirmation: {
       action: `Remove the ${jobs}`,
       preposition: 'of the key',
-      consequence: `All ${jobs} of this key are removed, also those on other pages. Active jobs and other keys are not affected.`,
+      consequence: `All ${jobs} of this key are removed, also those on other pages. Active jobs and other keys are not affected. ${noteOnRemoval(state)}`,
     },
     perform: () => removeSelected(selection),
   };
@@ -122,7 +128,7 @@ export function actionsOfSelection(selection: Selection): readonly RowAction[] {
     target: queue,
     confirmation: {
       action: `Remove all ${state} jobs`,
-      consequence: `All ${state} jobs are removed, whatever their key, also those on other pages.`,
+      consequence: `All ${state} jobs are removed, whatever their key, also those on other pages. ${noteOnRemoval(state)}`,
       preposition: 'of',
       isTyped: true,
     },
