@@ -126,8 +126,8 @@ export class Queue {
   /** Whether no job is still delayed that is due by a time, and none is still kept that expires by then. */
   hasCaughtUp(timeMs: number): boolean {
     if (this.loaded === undefined) return true;
-    const { delayed, completed, keptIds } = this.loaded.log.state.table;
-    const heaps = this.#settings.isMirrored ? [delayed] : [delayed, completed, keptIds];
+    const { delayed, expiring } = this.loaded.log.state.table;
+    const heaps = this.#settings.isMirrored ? [delayed] : [delayed, ...expiring];
     return !this.#isExpiring && heaps.every(({ firstTimeMs }) => firstTimeMs > timeMs);
   }
 

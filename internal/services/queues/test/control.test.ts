@@ -58,6 +58,25 @@ describe.each(disruptions.filter(([name]) => name !== 'a move'))('after %s', (_n
     expect(await request('retry', { state: 'failed' })).toMatchObject({ changed: 0, skipped: 1 });
   });
 
+  it.each([true, false])(
+    'a replaced job keeps its id and result if its replacement is cancelled: %s',
+    async (isCancelled) => {
+      await using world = await createWorld(1);
+      const { add, fetchOne, acknowledge, request, show } = stepsOf(world);
+      const old = { value: 'old', id: 'a', keepMs: day, keepId: true };
+      await add(old);
+      const job = await fetchOne();
+      await add({ ...old, value: 'new', replace: true, delayMs: day });
+      if (isCancelled) await request('cancel', { id: 'a' });
+      await acknowledge(job, accept);
+      await disrupt(world);
+      expect([await show('page', {}), await add(old)]).toMatchObject([
+        [{ value: isCancelled ? 'old' : 'new' }],
+        [false],
+      ]);
+    },
+  );
+
   it('the job of a transaction supersedes a failure from before its commit', async () => {
     await using world = await createWorld(1);
     const { add, fetchOne, acknowledge, request, runAll } = stepsOf(world);
@@ -212,6 +231,17 @@ it('charges many uncommitted records to the budget, even if none is a new job', 
     1001,
     { code: 'POLICY_VIOLATION' },
   ]);
+});
+
+it('a cancelled backlog does not evict the results of other keys', async () => {
+  await using world = await createWorld(1, { 'streambus.queue.completed.max.jobs': '2' });
+  const { add, request, runAll } = stepsOf(world);
+  await add(...keyed('b1', { keepMs: day }));
+  await runAll();
+  await add(...keyed('a1 a2 a3', { keepMs: day }));
+  await request('abort', { key });
+  await world.clock.advance(2000);
+  expect(await request('count')).toEqual({ totals: [0, 0, 0, 0, 1, 1] });
 });
 
 it('an add id repeats only an add of the same id', async () => {

@@ -100,3 +100,10 @@ it('waits briefly for a replacement that vanishes while a relay repeats its rows
   await expect(result([waiting, ...Array(10), ended], 60_000)).rejects.toMatchObject({ code: 'JOB_NOT_FOUND' });
   await expect(result([job('2', 0), undefined, ended])).rejects.toMatchObject({ code: 'JOB_NOT_FOUND' });
 });
+
+it('does not report an earlier failure for a job that is cancelled meanwhile', async () => {
+  const { result } = start();
+  await expect(result([job('2', 20), { ...job('1', 0), failedMs: 10 }], 0)).rejects.toMatchObject({
+    code: 'JOB_NOT_FOUND',
+  });
+});

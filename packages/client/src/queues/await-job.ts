@@ -27,8 +27,10 @@ export async function awaitEnd(clock: Clock, awaited: AwaitedJob, options: Resul
   const meansLastAdd = waitForJobMs > 0 || isInsideTransaction(expected);
   const relationOf = (job: StoredJob) => (addId === undefined ? expected && classifyJob(job, expected) : 'own');
   let mayBeMissingUntilMs = clock.monotonicMs() + waitForJobMs;
+  let last: StoredJob | undefined;
   for (let polls = 1; ; polls++) {
-    const job = await awaited.read(addId);
+    const job = unlessOlder(await awaited.read(addId), last);
+    last = job ?? last;
     const hasEnded = job !== undefined && endOf(job) !== undefined;
     if (hasEnded) noteEnd(job, expected);
     if (job === undefined || (relationOf(job) === 'earlier' && meansLastAdd)) {
@@ -41,6 +43,12 @@ export async function awaitEnd(clock: Clock, awaited: AwaitedJob, options: Resul
     } else if (relationOf(job) !== 'unknown') mayBeMissingUntilMs = clock.monotonicMs() + graceMsOf(job, waitForJobMs);
     await delay(clock, backoffMs(polls, pollBounds), signal);
   }
+}
+
+/** Once a job is removed, its id names an earlier failure again. */
+function unlessOlder(job: StoredJob | undefined, last: StoredJob | undefined): StoredJob | undefined {
+  if (job?.failedMs === undefined || last === undefined) return job;
+  return job.addedMs < last.addedMs && job.failedMs <= last.addedMs ? undefined : job;
 }
 
 function isInsideTransaction(expected: ExpectedJob | undefined): boolean {

@@ -158,8 +158,8 @@ export class ClusterQueue implements QueueWithResults {
    * Used by the outbox's relay. Returns an `add` that sends no job after an earlier one has failed. It does not wait for
    * the application's calls with the same id, because later jobs would overtake it.
    */
-  openSequence(): (data: unknown, options: AddOptions) => Promise<AddedJob> {
-    const sequence = new RecordSequence();
+  openSequence(maySend: () => boolean): (data: unknown, options: AddOptions) => Promise<AddedJob> {
+    const sequence = new RecordSequence(maySend);
     return (data, options) => {
       const place = sequence.nextPlace();
       try {
@@ -391,9 +391,7 @@ export class ClusterQueue implements QueueWithResults {
       ...(stored.isSuperseded && { isSuperseded: true }),
       error: job.error ?? { name: 'Error', message: 'the worker has reported no error', stack: undefined },
       // Cached metadata may be that of a deleted queue, whose refs would then name the jobs of its successor.
-      ...(stored.cancelledMs === undefined && {
-        retry: () => this.#calls.callForJob('retry a job of', (_, uncached) => retryJob(uncached, this.name, ref)),
-      }),
+      retry: () => this.#calls.callForJob('retry a job of', (_, uncached) => retryJob(uncached, this.name, ref)),
       delete: () =>
         this.#calls.callForJob('delete a job of', (_, uncached) => deleteFailedJob(uncached, this.name, ref)),
     };

@@ -221,7 +221,7 @@ export interface QueuedJob<Data = unknown, Progress = unknown> extends JobTimes 
   readonly failedAt?: Date | undefined;
   /** When `cancel` with `abort` ended the job. Its `state` is `failed`. */
   readonly cancelledAt?: Date | undefined;
-  /** Only a failed job that was not cancelled has it: see {@link FailedJob.retry}. */
+  /** Only a failed job has it: see {@link FailedJob.retry}. A cancelled one returns `not-found`. */
   retry?(): Promise<'retried' | 'id-taken' | 'not-found'>;
   /** Only a failed job has it: see {@link FailedJob.delete}. */
   delete?(): Promise<'deleted' | 'not-found'>;

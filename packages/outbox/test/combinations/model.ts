@@ -114,6 +114,8 @@ export class Model {
       return;
     }
     if (outcome === 'success' || (outcome === 'failure' && !job.isReplaced)) this.#supersedeFailures(job);
+    const hasSuccessor = this.#withId(job.plan.id).some((other) => other !== job && other.state !== 'failed');
+    if (outcome === 'success' && job.plan.options.keepId && !hasSuccessor) job.isReplaced = false;
     const next = { success: isKept(job) ? 'completed' : 'gone', backoff: 'delayed', failure: 'failed' } as const;
     job.state = job.isReplaced ? 'gone' : next[outcome];
   }

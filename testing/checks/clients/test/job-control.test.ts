@@ -16,6 +16,8 @@ it('lists, counts and removes the jobs of one key', async () => {
     jobs: [{ data: 0 }],
     cursor: undefined,
   });
+  for (const other of [{}, { key: 'odd' }])
+    await expect(listJobs(queue, { ...other, cursor: page.cursor })).rejects.toThrow('with the same key');
   for (const wrong of [
     { key: undefined },
     { keys: ['odd'] },
@@ -89,6 +91,7 @@ it('aborts the handler of a cancelled job, shows the job, and continues with its
   expect(signal.reason).toBeInstanceOf(JobCancelledError);
   expect([onError.mock.calls, onCompleted.mock.calls.length, await queue.retryFailed()]).toEqual([[], 1, 0]);
   expect(await countJobs(queue)).toEqual({ ...none, completed: 1, cancelled: 1 });
+  expect(await (await queue.get('slow'))?.retry?.()).toBe('not-found');
   expect(await (await queue.get('slow'))?.delete?.()).toBe('deleted');
 });
 

@@ -363,7 +363,7 @@ export class QueueState {
 
   #change(row: number, change: Change, batchOffset: number): void {
     const { table } = this;
-    const { type, timeMs, failure } = change;
+    const { type, timeMs } = change;
     this.#affectOthersWithId(row, change, batchOffset);
     if (type === changeTypes.started) {
       if (table.rows.stateOf(row) !== rowStates.active) table.setState(row, rowStates.active);
@@ -371,15 +371,26 @@ export class QueueState {
     else if (type === changeTypes.aborted) {
       table.abort(row, timeMs);
       table.set(row, 'failureOffset', batchOffset);
-    } else if (type === changeTypes.finished || table.isReplaced(row)) table.remove(row);
-    else if (type === changeTypes.completed) {
-      table.complete(row, timeMs, change.output?.length ?? 0);
-      table.set(row, 'outputOffset', batchOffset);
-      table.set(row, 'failureOffset', failure === '' ? 0 : batchOffset);
-    } else if (type === changeTypes.cancelled) {
+    } else if (type === changeTypes.completed && (change.keepsId || !table.isReplaced(row)))
+      this.#complete(row, change, batchOffset);
+    else if (type === changeTypes.finished || table.isReplaced(row)) table.remove(row);
+    else if (type === changeTypes.cancelled) {
       table.set(row, 'failureOffset', batchOffset);
       table.cancel(row, timeMs);
     } else this.#requeueOrFail(row, change, batchOffset);
+  }
+
+  /** A replaced job that keeps its id stays only if its replacement is gone. A replay takes that from a checkpoint. */
+  #complete(row: number, { timeMs, output, failure }: Change, batchOffset: number): void {
+    const { table } = this;
+    const wasReplaced = table.isReplaced(row);
+    table.complete(row, timeMs, output?.length ?? 0);
+    table.set(row, 'outputOffset', batchOffset);
+    table.set(row, 'failureOffset', failure === '' ? 0 : batchOffset);
+    if (!wasReplaced || this.#resumeFrom !== undefined) return;
+    const id = table.idOf(row);
+    if (table.unfinishedWith(id).length + table.ids.completedWith(id).length > 1)
+      this.#drop(row, batchOffset, 'replaced');
   }
 
   #requeueOrFail(row: number, change: Change, batchOffset: number): void {

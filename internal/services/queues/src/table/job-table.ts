@@ -36,8 +36,8 @@ export interface RowFeatures {
  *
  * Invariants:
  * 1. A delayed, failed or completed row is in the heap of its state, unless it is reserved. {@link order} has the waiting ones.
- * 2. A replaced row is active. It is removed when its lease ends.
- * 3. A completed row that keeps its id is in {@link keptIds} instead, so that no limit evicts it.
+ * 2. A replaced row is active. It is removed when its lease ends, unless it completes and keeps its id.
+ * 3. A completed row that keeps its id is in {@link keptIds} instead, so that no limit evicts it, and a cancelled one in {@link cancelled}.
  */
 export class JobTable {
   readonly rows: JobRows<JobKey> = new JobRows();
@@ -49,7 +49,10 @@ export class JobTable {
   /** Ordered by expiry. */
   readonly completed: RowHeap = new RowHeap(this.rows);
   readonly keptIds: RowHeap = new RowHeap(this.rows);
-  readonly #heaps = [undefined, undefined, undefined, undefined, this.delayed, this.failed, this.completed];
+  readonly cancelled: RowHeap = new RowHeap(this.rows);
+  /** The heaps of all completed rows. */
+  readonly expiring: readonly RowHeap[] = [this.completed, this.keptIds, this.cancelled];
+  readonly #heaps = [undefined, undefined, undefined, undefined, this.delayed, this.failed];
   readonly #counts = [0, 0, 0, 0, 0, 0, 0];
   readonly #movedOrigins = new RowIndex();
   readonly #replaced = new Set<number>();
@@ -241,7 +244,9 @@ export class JobTable {
   }
 
   #heapOf(row: number, state: RowState): RowHeap | undefined {
-    return state === rowStates.completed && this.keepsId(row) ? this.keptIds : this.#heaps[state];
+    if (state !== rowStates.completed) return this.#heaps[state];
+    if (this.has(row, rowFlags.cancelled)) return this.cancelled;
+    return this.keepsId(row) ? this.keptIds : this.completed;
   }
 
   #countCompleted(row: number, change: 1 | -1): void {
@@ -301,6 +306,7 @@ export class JobTable {
   complete(row: number, timeMs: number, resultBytes: number): void {
     this.rows.page(row).sizeBytes[slotOf(row)] = this.get(row, 'sizeBytes') + resultBytes;
     this.#allBytes += resultBytes;
+    this.#replaced.delete(row);
     this.setState(row, rowStates.completed, timeMs);
   }
 

@@ -1,5 +1,5 @@
 // These operations throw `CLIENT_UNSUPPORTED` below metadata level 19.
-import { allJobStates } from '@streambus/kafka';
+import { allJobStates, murmur2 } from '@streambus/kafka';
 import { showValue } from '@streambus/runtime';
 import { invalid } from '../../support/errors/client-error.ts';
 import { changeOne, changeSelected, type JobPage, requirePageLimit, type StoredJob, toJob } from './jobs.ts';
@@ -48,7 +48,7 @@ export async function pageJobs(
   requirePageLimit(limit);
   const states = readStates(state);
   const queue = await findSelectable(transport, name);
-  const offsets = parseCursor(cursor, queue.partitions.length);
+  const offsets = parseCursor(cursor, key, queue.partitions.length);
   const pages = await Promise.all(
     queue.partitions.map(async (led) => {
       const { partition } = led;
@@ -74,7 +74,7 @@ export async function pageJobs(
     first === undefined ? nextOffset || -1 : first.origin + 1,
   );
   const total = states.reduce((sum, each) => sum + totalOf(pages, each), 0);
-  return { jobs, total, cursor: next.some((offset) => offset > 0) ? `p${next.join('_')}` : undefined };
+  return { jobs, total, cursor: next.some((offset) => offset > 0) ? [markOf(key), ...next].join('_') : undefined };
 }
 
 export async function countJobs(
@@ -150,11 +150,20 @@ function totalOf(responses: readonly Pick<QueueResponse, 'totals'>[], state: Sel
   return responses.reduce((sum, { totals }) => sum + (totals?.[allJobStates.indexOf(state)] ?? 0), 0);
 }
 
-/** A cursor has, for each partition, the offset below which its remaining jobs were added, or -1. */
-function parseCursor(cursor: string | undefined, partitions: number): readonly number[] {
+/** Ties a cursor to its key. The cursor must not supply the key, because applications take it from their users. */
+function markOf(key: string | undefined): string {
+  return key === undefined ? 'p' : `k${(murmur2(Buffer.from(key)) >>> 0).toString(36)}`;
+}
+
+/** After its mark, a cursor has, for each partition, the offset below which its remaining jobs were added, or -1. */
+function parseCursor(cursor: string | undefined, key: string | undefined, partitions: number): readonly number[] {
   if (cursor === undefined) return [];
-  const offsets = cursor.slice(1).split('_');
-  if (cursor[0] === 'p' && offsets.length === partitions && offsets.every((each) => /^(-1|[1-9]\d{0,14})$/.test(each)))
+  const [mark, ...offsets] = cursor.split('_');
+  if (
+    mark === markOf(key) &&
+    offsets.length === partitions &&
+    offsets.every((each) => /^(-1|[1-9]\d{0,14})$/.test(each))
+  )
     return offsets.map(Number);
-  throw invalid(`the cursor is ${JSON.stringify(cursor)}; it must come from the previous page`);
+  throw invalid(`the cursor is ${JSON.stringify(cursor)}; it must come from the previous page, with the same key`);
 }
