@@ -32,3 +32,17 @@ it('fails with --strict, and dismisses none of them', async () => {
   const { stdout } = await run('dead-letters list failed --json');
   expect(JSON.parse(stdout)).toMatchObject([{}, { omitted: ['value'] }, { omitted: ['key', 'value', 'headers'] }]);
 });
+
+it('refuses to replay with an empty filter under --strict', async () => {
+  const args = ['dead-letters', 'replay', 'failed', '--source', 'orders', '--filter', '', '--strict'];
+  expect(await run(args)).toMatchObject({ code: 2, stderr: expect.stringContaining('--filter is empty') });
+});
+
+it('replays nothing to the receipts, and names a record there that is not one', async () => {
+  for (const topic of ['other', 'other.replayed']) await run(`topics create ${topic}`);
+  expect((await run('dead-letters replay other --source orders --to other.replayed')).stderr).toContain(
+    'to its receipts',
+  );
+  await run('produce other.replayed', 'v\n');
+  expect((await run('dead-letters list other')).stderr).toMatch(/other\.replayed .* offset 0/);
+});

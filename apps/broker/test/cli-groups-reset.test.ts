@@ -8,7 +8,10 @@ const { run } = test;
 it('creates a missing group from a file only on request', async () => {
   await run('topics create orders');
   const reset = (args: string) => run(`groups reset ${args} --from-file - --yes`, 'orders 0 0\n');
-  expect(await reset('billing orders')).toMatchObject({ code: 0 });
+  expect(await reset('billing orders')).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining('creates the group'),
+  });
   expect(await reset('audit --from-group billing')).toMatchObject({ code: 0 });
   expect(await reset('biling')).toMatchObject({ code: 1, stderr: expect.stringContaining('no group "biling"') });
   expect(JSON.parse((await run('groups list --json')).stdout)).toMatchObject([

@@ -1,4 +1,4 @@
-import { isReplayedHeader, maxReceiptLetters } from '../admin/operations/dead-letters.ts';
+import { isReplayedHeader, maxReceiptLetters, receiptTopicOf } from '../admin/operations/dead-letters.ts';
 import { topicName } from '../admin/topic-name.ts';
 import { linkOf } from '../cluster/link-of.ts';
 import type { Cluster } from '../cluster.ts';
@@ -89,6 +89,8 @@ class Replay {
     this.#mayOverwrite = overwrite === true;
     this.#trustsOffsets = trustOffsets === true;
     if (this.#destination === topic) throw invalid(`cannot replay ${topic} to itself; choose another destination`);
+    if (this.#destination === receiptTopicOf(topic))
+      throw invalid(`cannot replay ${topic} to its receipts; choose another destination`);
   }
 
   async send(letters: readonly Letter[]): Promise<void> {

@@ -18,7 +18,7 @@ import { readTime } from '../client/start-position.ts';
 import { createTransport } from '../client/transport.ts';
 import { explain, requireTopics } from '../client/unknown-topic.ts';
 import { countOption, onlyOnce } from '../options/options.ts';
-import { toWarning } from '../options/strict.ts';
+import { toWarning, warnOrRefuse } from '../options/strict.ts';
 import { printResult } from '../output/result.ts';
 import { formatTable, toCell } from '../output/table.ts';
 import { advise, type OnWarning } from '../output/warning.ts';
@@ -160,7 +160,9 @@ async function runList(topic: string, options: ListCommandOptions, context: CliC
 
 async function runReplay(topic: string, options: ReplayCommandOptions, context: CliContext): Promise<void> {
   const { replayDeadLetters } = await import('@streambus/client');
-  const { source, to = source, overwrite, trustOffsets } = options;
+  const { source, to = source, overwrite, trustOffsets, filter } = options;
+  if (filter !== undefined && filter.matches.expression === undefined)
+    warnOrRefuse(context, options, '--filter is empty, so it excludes no dead letter', 'SB_EMPTY_INPUT');
   await withSelection(`cannot replay ${topic}`, [topic, to], options, context, async (cluster, selection) => {
     const result = await replayDeadLetters(cluster, topic, { ...selection, source, to, overwrite, trustOffsets });
     const { replayed, skipped } = result;
@@ -243,7 +245,7 @@ async function withSelection(
     if (signal.aborted) throw new CliError('CLI_FAILED', `${what}: interrupted by ${signal.reason} before the end`);
     // Up to three topics are involved, and the client's message names the one.
     const error = toError(thrown);
-    if ('code' in error && error.code === 'CLIENT_DENIED')
+    if ('code' in error && (error.code === 'CLIENT_DENIED' || error.code === 'CLIENT_SCHEMA'))
       throw new CliError('CLI_FAILED', `${what}: ${error.message}`);
     throw await explain(thrown, what, connection, topics);
   }

@@ -129,7 +129,7 @@ async function reset(
   const transport = createTransport(connection, what);
   const group = await requireIdle(transport, name, newGroupType(names, target, options), what);
   const planned = await planGroupReset(transport, group, names, target, options.keepFinished === true);
-  if (group.absence !== undefined && names.length === 0)
+  if (group.absence !== undefined)
     context.stderr.write(`streambus: the reset creates the group, because ${group.absence}\n`);
   const { partitions, changes, deletions, problems } = planned;
   const warn = (problem: string): void => {
