@@ -27,6 +27,7 @@ type ChangeAction = 'cancel' | 'promote' | 'retry' | 'delete';
 
 const maxListedJobs = 1000;
 const maxChangedJobs = 2000;
+const maxClockSkewMs = 60_000;
 
 /** The states from which each action changes a job. */
 const changeable: Readonly<Record<ChangeAction, readonly RowState[]>> = {
@@ -37,11 +38,18 @@ const changeable: Readonly<Record<ChangeAction, readonly RowState[]>> = {
 };
 
 /** A filter that its action would ignore is refused, because the client would get or change too many jobs. */
-export function findRequestProblem(action: JobAction, request: JobRequest, level: number): string | undefined {
+export function findRequestProblem(
+  action: JobAction,
+  request: JobRequest,
+  level: number,
+  nowMs: number,
+): string | undefined {
   const { key, addId = null, states = 0, skip = 0, endedBeforeMs = Number.MAX_SAFE_INTEGER } = request;
   if (action === 'abort' && level < jobControlFromLevel)
     return `aborting a job needs metadata level ${jobControlFromLevel}; finish the upgrade of the cluster first`;
   if (states < 0 || states >= 1 << allJobStates.length) return `states is ${states}, which includes an unknown state`;
+  if (endedBeforeMs !== Number.MAX_SAFE_INTEGER && endedBeforeMs > nowMs + maxClockSkewMs)
+    return `the time ${endedBeforeMs} is in the future; to delete jobs of any age, give no time`;
   const isChange = action === 'abort' || action in changeable;
   const unsupported = Object.entries({
     key: key && !isChange && action !== 'page' && action !== 'count',

@@ -250,7 +250,7 @@ export class QueueService {
     const queue = this.#queueOf(partition);
     if (queue === undefined) return 'NOT_LEADER_OR_FOLLOWER';
     const run = async (loaded: LoadedQueue): Promise<QueueResult | ErrorName> => {
-      const problem = findRequestProblem(request[0], request[2], this.#level);
+      const problem = findRequestProblem(request[0], request[2], this.#level, loaded.clock.wallTimeMs());
       if (problem !== undefined) return { errorCode: errorCode('INVALID_REQUEST'), errorMessage: problem };
       await loaded.log.whenApplied(partition.highWatermark);
       loaded.dispatcher.refresh();

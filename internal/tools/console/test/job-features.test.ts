@@ -133,7 +133,7 @@ it('pages, counts and removes the jobs of one key, and refuses a filter that it 
   expect(await list({ after: first.next })).toMatchObject({ jobs: [{ id: 'a1' }], next: null });
   for (const more of [{ search: 'a' }, { order: 'log' }, { after: 'x' }])
     await expect(list(more)).rejects.toMatchObject({ status: 400 });
-  for (const filter of [{ key: '' }, { beforeMs: '' }, { beforeMs: 1 }])
+  for (const filter of [{ key: '' }, { beforeMs: '' }, { beforeMs: 1e12 }])
     await expect(clear(filter)).rejects.toMatchObject({ status: 400 });
   expect(await callApi(test.broker, queues.counts, { names, query: { key: 'a' } })).toMatchObject({ waiting: 2 });
   expect(await clear({ key: 'a' })).toEqual({ jobs: 2 });
@@ -151,6 +151,8 @@ it('keeps an aborted job, and deletes it by its age', async () => {
       names,
       query: { state: 'cancelled', beforeMs: Number(cancelledMs) + laterMs },
     });
+  for (const wrongMs of [hourMs, 1.8e9 - Number(cancelledMs)])
+    await expect(clear(wrongMs)).rejects.toMatchObject({ status: 400 });
   expect([await clear(0), await clear(1)]).toEqual([{ jobs: 0 }, { jobs: 1 }]);
 });
 

@@ -48,7 +48,7 @@ export interface RemoveJobsOptions extends CountJobsOptions {
   readonly state: SelectableJobState | readonly SelectableJobState[];
   /** Selects by id, among the jobs in `state`. Of the failures of an id, it selects the last, unless that is superseded. */
   readonly id?: string;
-  /** Selects the finished jobs that ended before this time: a date, or Unix time in milliseconds. */
+  /** Selects the finished jobs that ended before this time: a date, or Unix time in milliseconds. It must not be in the future. */
   readonly before?: Date | number;
 }
 

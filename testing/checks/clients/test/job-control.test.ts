@@ -35,7 +35,8 @@ it('lists, counts and removes the jobs of one key', async () => {
   expect(await queue.get('j0')).toMatchObject({ startedAt: expect.any(Date), maxAttempts: 5 });
   const remove = (conditions: object) => removeJobs(queue, { state: 'completed', ...conditions });
   expect([await remove({ id: 'j0', key: 'odd' }), await remove({ id: 'j0' })]).toEqual([0, 1]);
-  expect([await remove({ before: new Date(0) }), await remove({ before: broker.now() + hourMs })]).toEqual([0, 2]);
+  await expect(remove({ before: broker.now() + hourMs })).rejects.toThrow('is in the future');
+  expect([await remove({ before: new Date(0) }), await remove({ before: broker.now() + 1000 })]).toEqual([0, 2]);
 });
 
 it('reaches neither another tenant nor another add by mistake', async () => {

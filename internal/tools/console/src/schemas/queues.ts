@@ -83,7 +83,8 @@ export const clearQuery = z.strictObject({
   beforeMs: z.coerce
     .number()
     .int()
-    .min(1)
+    .min(1e11, 'must be Unix time in milliseconds, not seconds')
+    .lt(1e14, 'must be Unix time in milliseconds')
     .optional()
     .describe(
       'only failed, completed or cancelled jobs that ended before this Unix time in milliseconds; needs metadata level 19',

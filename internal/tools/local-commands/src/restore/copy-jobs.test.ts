@@ -43,3 +43,19 @@ it('counts the ids that finished jobs keep', async () => {
     keptIds: 2,
   });
 });
+
+it.each(['waiting', 'delayed'])('takes a replacement that is %s in place of its active job', async (state) => {
+  const headers = [{ key: jobHeaders.id, value: Buffer.from('a') }];
+  const source = clusterWith({
+    active: [
+      { origin: 0, headers },
+      { origin: 1, headers: [] },
+    ],
+    [state]: [
+      { origin: 2, headers },
+      { origin: 3, headers: [] },
+    ],
+  });
+  const [jobs] = (await readSavedJobs('mails', source, signal)).partitions;
+  expect(jobs?.map(({ offset }) => offset)).toEqual([1, 2, 3]);
+});

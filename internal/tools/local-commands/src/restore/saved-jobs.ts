@@ -65,10 +65,11 @@ export async function readSavedJobs(name: string, { link }: ClusterAccess, signa
         fromOffset = nextOffset;
       }
     };
-    const byOrigin = new Map<number, KafkaRecord>();
+    // A replacement is listed after the active job that it replaces, and takes its place.
+    const byName = new Map<string | number, KafkaRecord>();
     for (const state of unfinishedStates)
-      await forEachJob(state, (job) => byOrigin.set(job.origin, toRecord(job, state)));
-    partitions.push(sortJobs([...byOrigin.values()]));
+      await forEachJob(state, (job) => byName.set(headerOf(job, jobHeaders.id) || job.origin, toRecord(job, state)));
+    partitions.push(sortJobs([...byName.values()]));
     if (!partition.hasJobControl) continue;
     for (const state of ['failed', 'completed'] as const)
       await forEachJob(state, (job) => {
@@ -97,11 +98,11 @@ export function hasKey({ headers }: Pick<ListedJob, 'headers'>): boolean {
 
 /** Earlier brokers would ignore these headers. */
 export function needsJobControl(job: Pick<ListedJob, 'headers'>): boolean {
-  return hasFlag(job, jobHeaders.keepId) || hasFlag(job, jobHeaders.serial);
+  return [jobHeaders.keepId, jobHeaders.serial].some((name) => headerOf(job, name) === 'true');
 }
 
-function hasFlag({ headers }: Pick<ListedJob, 'headers'>, name: string): boolean {
-  return Buffer.from(headers.findLast(({ key }) => key === name)?.value ?? []).toString() === 'true';
+function headerOf({ headers }: Pick<ListedJob, 'headers'>, name: string): string {
+  return Buffer.from(headers.findLast(({ key }) => key === name)?.value ?? []).toString('latin1');
 }
 
 /** Sorts by due time. A retry changes that, so jobs with keys keep their stored order among themselves. */
