@@ -5,9 +5,12 @@ import type { CreationOptions } from './rows.ts';
 export type AddInSequence = (data: unknown, options: AddOptions) => Promise<unknown>;
 
 /** @returns undefined for the queue of a client up to 0.3.0, and for a test double */
-export function openSequence(queue: RelayQueue & { openSequence?(): AddInSequence }): AddInSequence | undefined {
+export function openSequence(
+  queue: RelayQueue & { openSequence?(maySend: () => boolean): AddInSequence },
+  maySend: () => boolean,
+): AddInSequence | undefined {
   // An application that has replaced `add` of a queue, also through a proxy, expects to see every job.
-  return queue.add === Object.getPrototypeOf(queue)?.add ? queue.openSequence?.() : undefined;
+  return queue.add === Object.getPrototypeOf(queue)?.add ? queue.openSequence?.(maySend) : undefined;
 }
 
 export interface RelayQueue {
@@ -35,6 +38,15 @@ export class BatchQueues {
 
   constructor(cluster: Queues) {
     this.#cluster = cluster;
+  }
+
+  hasSequences(name: string): boolean {
+    try {
+      return openSequence(this.get(name, undefined), () => false) !== undefined;
+    } catch {
+      // Sending a row reports why its queue cannot be opened.
+      return false;
+    }
   }
 
   /** @param ofRow - applies unless the application has given the relay's client options for this queue */

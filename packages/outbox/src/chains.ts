@@ -1,4 +1,4 @@
-import { jobKeyOf, orderingKey, type Row } from './rows.ts';
+import { isRecord, isReplacement, jobKeyOf, orderingKey, type Row } from './rows.ts';
 
 /**
  * Groups the rows that must be sent one after the other, each group in the order of `rows`. A job keeps its order both
@@ -18,4 +18,16 @@ export function toChains(rows: readonly Row[]): Row[][] {
     if (ofId !== ofKey) joinedTo.set(ofId, ofKey);
   }
   return [...Map.groupBy(rows, (row) => rootOf(orderingKey(row))).values()];
+}
+
+/** Maps each job that a later one of `rows` replaces to the last replacement of its id. */
+export function findReplaced(rows: readonly Row[]): Map<Row, Row> {
+  const replaced = new Map<Row, Row>();
+  const lastById = new Map<string, Row>();
+  for (const row of rows.slice(0, rows.findLastIndex(isReplacement) + 1).reverse()) {
+    const last = lastById.get(orderingKey(row));
+    if (last !== undefined && !isRecord(row)) replaced.set(row, last);
+    else if (isReplacement(row)) lastById.set(orderingKey(row), row);
+  }
+  return replaced;
 }

@@ -64,7 +64,7 @@ export interface Outbox {
    * Inserts a job for a queue of a StreamBus cluster in the application's transaction.
    *
    * Rows with the same `id` or `key` keep their order, and one whose `id` is taken adds no job unless it has `replace`. A relay
-   * that loses its lock cannot withdraw the jobs in flight, so a late `replace` can overwrite a newer job.
+   * that loses its lock cannot withdraw a request in flight, so a late `replace` can overwrite a newer job.
    *
    * The relay creates a missing queue with the options that its client was given for that queue, or else with
    * `partitions`, `replicationFactor` and `config` of `queue`.

@@ -269,7 +269,8 @@ export class OutboxRelay implements Relay {
     const turnEndMs = this.#clock.monotonicMs() + turnMs;
     return sendBatch(this.#options.cluster, rows, {
       isTurnOver: () => this.#clock.monotonicMs() >= turnEndMs,
-      mayContinue: () => !this.#stop.signal.aborted && session.hasLease,
+      mayContinue: () => !this.#stop.signal.aborted,
+      hasLease: () => session.hasLease,
       abort: session.ended,
       clock: this.#clock,
       minDelayMs: this.#options.minDelayMs,

@@ -1,5 +1,5 @@
 import type { AddOptions, QueueOptions } from '@streambus/client';
-import { ClientError, deliveryHeaders, type OutgoingRecord, toRecordInput } from '@streambus/client/parts';
+import { ClientError, deliveryHeaders, invalid, type OutgoingRecord, toRecordInput } from '@streambus/client/parts';
 import { showValue } from '@streambus/runtime';
 
 /** The header that has the id of a record's row, a UUID. A record that is sent again has the same one. */
@@ -118,6 +118,10 @@ export function jobKeyOf(row: Row): string | undefined {
   return row.options.includes('"key"') ? (JSON.parse(row.options) as StoredOptions).job?.key : undefined;
 }
 
+export function isReplacement(row: Row): boolean {
+  return row.options.includes('"replace"') && (JSON.parse(row.options) as StoredOptions).job?.replace === true;
+}
+
 export function toStoredDelay(delayMs = 0): string | null {
   if (delayMs > maxDelayMs) throw invalid(`delayMs is ${delayMs}; it must be at most ${maxDelayMs} (100 years)`);
   return delayMs === 0 ? null : String(delayMs);
@@ -135,8 +139,4 @@ export function toBase64(what: string, content: unknown): string | null {
 
 function fromBase64(text: string | null): Uint8Array | null {
   return text === null ? null : Buffer.from(text, 'base64');
-}
-
-function invalid(message: string): ClientError {
-  return new ClientError('CLIENT_INVALID', message);
 }

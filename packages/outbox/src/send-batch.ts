@@ -11,7 +11,7 @@ import {
 } from '@streambus/runtime';
 import { type AddInSequence, BatchQueues, openSequence, type RelayQueue } from './batch-queues.ts';
 import { BatchTopics, type RelayAdmin } from './batch-topics.ts';
-import { toChains } from './chains.ts';
+import { findReplaced, toChains } from './chains.ts';
 import { toJob } from './jobs.ts';
 import { type CreationOptions, dueTimeOf, isOrdered, isRecord, partitionOf, type Row, toRecord } from './rows.ts';
 import { inTraceOf } from './traces.ts';
@@ -36,6 +36,8 @@ export interface BatchResult {
 export interface BatchContext {
   /** Asked before each row, or sequence of rows. */
   readonly mayContinue: () => boolean;
+  /** The client asks before each request with rows of a sequence. */
+  readonly hasLease?: () => boolean;
   /** Whether keys that need further round trips should leave their rows to the next batch. */
   readonly isTurnOver?: () => boolean;
   /** Rows in flight are abandoned. */
@@ -59,14 +61,26 @@ const maxRefusalsPerChain = 10;
 export async function sendBatch(
   cluster: RelayCluster,
   rows: readonly Row[],
-  { mayContinue, isTurnOver = () => false, abort, clock, minDelayMs, openTelemetry }: BatchContext,
+  {
+    mayContinue,
+    hasLease = () => true,
+    isTurnOver = () => false,
+    abort,
+    clock,
+    minDelayMs,
+    openTelemetry,
+  }: BatchContext,
 ): Promise<BatchResult> {
   const result: BatchResult = { acknowledged: [], refused: new Map(), errors: new Map() };
-  const maySend = (row: Row): boolean => mayContinue() && !abort.aborted && !result.errors.has(row.topic);
+  const hasLock = (): boolean => !abort.aborted && hasLease();
+  const maySend = (row: Row): boolean => mayContinue() && hasLock() && !result.errors.has(row.topic);
 
   const wantsNotice = minDelayMs === undefined && wantsUpgradeNotices();
   const topics = new BatchTopics(cluster.admin);
   const queues = new BatchQueues(cluster);
+  // In a repeated batch, these jobs would displace their replacement, which would then run again.
+  const replaced = new Map([...findReplaced(rows)].filter(([{ topic }]) => queues.hasSequences(topic)));
+  const replacements = new Set(replaced.values());
 
   // One listener serves the batch, because adding one to a signal takes time in proportion to those that it has.
   const finished = Promise.withResolvers<void>();
@@ -91,7 +105,7 @@ export async function sendBatch(
       const job = toJob(row);
       if (job === undefined) return;
       const queue = queues.get(row.topic, job.queue);
-      sequence ??= openSequence(queue);
+      sequence ??= openSequence(queue, hasLock);
       const add = () => sequence?.(job.data, job.options) ?? queue.add(job.data, job.options);
       yield Promise.race([inTraceOf(openTelemetry, row, add), abandoned]);
       if (sequence === undefined) return;
@@ -99,8 +113,8 @@ export async function sendBatch(
   }
 
   function* startRecords(chain: readonly Row[]): Generator<Promise<unknown>> {
-    const clientSend: Send & { openSequence?(): Send | undefined } = cluster.send;
-    const sequence = chain.length > 1 ? clientSend.openSequence?.() : undefined;
+    const clientSend: Send & { openSequence?(maySend: () => boolean): Send | undefined } = cluster.send;
+    const sequence = chain.length > 1 ? clientSend.openSequence?.(hasLock) : undefined;
     for (const [index, row] of chain.entries()) {
       yield inTraceOf(openTelemetry, row, () => sendRecord(row, sequence));
       if (sequence === undefined || !mayFollow(row, chain[index + 1])) return;
@@ -165,11 +179,13 @@ export async function sendBatch(
       if (refusal !== undefined) {
         result.refused.set(row, refusal);
         refusals++;
+        // The job that it would have replaced takes its place in the next batch.
+        if (replacements.has(row)) return;
       } else if (result.refused.size > 0 || isTurnOver()) return;
     }
   }
 
-  const chains = toChains(rows);
+  const chains = toChains(rows).map((chain) => chain.filter((row) => !replaced.has(row)));
   let awaitingFirstResult = chains.length;
 
   /** @returns whether it has stopped at a refusal */
@@ -186,6 +202,8 @@ export async function sendBatch(
 
   const wasRefused = await Promise.all(chains.map(sendChain));
   for (const chain of chains.filter((_, index) => wasRefused[index])) await findRefused(chain);
+  const arrived = new Set(result.acknowledged.filter((row) => replacements.has(row)));
+  for (const [row, replacement] of replaced) if (arrived.has(replacement)) result.acknowledged.push(row);
   finished.resolve();
   return result;
 }

@@ -115,3 +115,34 @@ it('reads a queue with keepId, which fails for the outbox of 0.3.0', () => {
   expect(() => Reflect.get(queue, 'creationOptions')).toThrow('upgrade');
   expect(Reflect.get(cluster.queue('keeping'), 'creationOptions')).toMatchObject({ partitions: 2 });
 });
+
+it('sends no buffered job after its lease has expired', async () => {
+  const rows = [{ ...toJobRow('row', { name: 'thawed' }, {}), position: '1' }];
+  let hasLease = true;
+  const sending = sendBatch(cluster, rows, { ...context, hasLease: () => hasLease });
+  hasLease = false;
+  expect(await sending).toMatchObject({ acknowledged: [], refused: new Map() });
+  expect(await cluster.queue('thawed').counts()).toMatchObject({ waiting: 0 });
+});
+
+const replacementsOf = (name: string, jobs: readonly AddOptions[]) =>
+  jobs.map((options, index) => ({
+    ...toJobRow(String(index), { name, keepMs: 60_000 }, { id: 'x', replace: true, ...options }),
+    position: String(index),
+  }));
+
+it('does not run a kept replacement again when its batch is repeated', async () => {
+  const [queue, rows] = [cluster.queue('debounced', { keepMs: 60_000 }), replacementsOf('debounced', [{}, {}])];
+  await sendBatch(cluster, rows, context);
+  const worker = queue.work(() => {});
+  await queue.result('x');
+  await worker.close();
+  expect((await sendBatch(cluster, rows, context)).acknowledged).toHaveLength(2);
+  expect(await queue.get('x')).toMatchObject({ state: 'completed', addId: '1' });
+});
+
+it('leaves a job, and those behind it, to the next batch if its replacement is refused', async () => {
+  const rows = replacementsOf('unreplaced', [{}, { attempts: -1 }, { replace: false }]);
+  const { acknowledged, refused } = await sendBatch(cluster, rows, context);
+  expect([acknowledged, [...refused.keys()]]).toEqual([[], [rows[1]]]);
+});

@@ -137,15 +137,16 @@ function refuseMisplaced<Receipt extends RecordReceipt>(
   return refuseSome(batches, misplacedIn, invalid, lost);
 }
 
-/** @returns undefined unless a record follows a failed one of its sequence */
+/** @returns undefined unless a record is in the broken part of a sequence */
 function refuseBrokenSequences<Receipt extends RecordReceipt>(
   batches: readonly Batch<Receipt>[],
 ): BatchResults<Receipt> | undefined {
   const followersIn = ({ receipts, isMaybeWritten, isEncoded }: Batch<Receipt>): number[] => {
-    // A batch that is repeated unchanged contains the failed record too, or has a sequence number that depends on it.
-    if (isMaybeWritten && isEncoded) return [];
-    if (!receipts.some((receipt) => receipt?.place?.followsFailure())) return [];
-    return [...receipts.keys()].filter((index) => receipts[index]?.place?.followsFailure());
+    if (!receipts.some((receipt) => receipt?.place?.isBroken())) return [];
+    const indexes = [...receipts.keys()].filter((index) => receipts[index]?.place?.isBroken());
+    // Other records need their batch repeated unchanged. It contains the failed record too, or has a sequence number
+    // that depends on it.
+    return isMaybeWritten && isEncoded && indexes.length < receipts.length ? [] : indexes;
   };
   if (batches.every((batch) => followersIn(batch).length === 0)) return undefined;
   return refuseSome(batches, followersIn, brokenSequence(false), brokenSequence(true));

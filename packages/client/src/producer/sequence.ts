@@ -4,7 +4,8 @@ import { ClientError } from '../support/errors/client-error.ts';
 export interface SequencePlace {
   /** Call it as soon as the record has failed, before the producer sends anything else. */
   fail(): void;
-  followsFailure(): boolean;
+  /** Whether an earlier record has failed, or the sequence may no longer be sent. */
+  isBroken(): boolean;
 }
 
 /**
@@ -12,8 +13,14 @@ export interface SequencePlace {
  * and their caller can repeat them from the first failure without changing their order.
  */
 export class RecordSequence {
+  readonly #maySend: () => boolean;
   #length = 0;
   #firstFailure = Number.POSITIVE_INFINITY;
+
+  /** @param maySend - asked right before each request, so that a process that was frozen can check its lease */
+  constructor(maySend: () => boolean) {
+    this.#maySend = maySend;
+  }
 
   nextPlace(): SequencePlace {
     const index = this.#length++;
@@ -21,12 +28,12 @@ export class RecordSequence {
       fail: () => {
         this.#firstFailure = Math.min(this.#firstFailure, index);
       },
-      followsFailure: () => index > this.#firstFailure,
+      isBroken: () => index > this.#firstFailure || !this.#maySend(),
     };
   }
 }
 
 export function brokenSequence(retriable: boolean): ClientError {
-  const message = 'the record was not sent, because an earlier record has failed';
+  const message = 'the record was not sent, because an earlier record has failed, or its relay has lost the lock';
   return new ClientError('CLIENT_ABORTED', message, { retriable });
 }

@@ -73,9 +73,9 @@ export class TopicSender {
   bindSend(): TopicSender['send'] {
     const send = this.send.bind(this);
     const sendInSequence = this.sendInSequence.bind(this);
-    function openSequence(this: unknown) {
+    function openSequence(this: unknown, maySend: () => boolean) {
       if (this !== send) return undefined;
-      const sequence = new RecordSequence();
+      const sequence = new RecordSequence(maySend);
       return (topic: string, record: OutgoingRecord, options: SendOptions) =>
         sendInSequence(topic, record, sequence.nextPlace(), options);
     }

@@ -131,8 +131,16 @@ export class Application {
     this.history.note(losesDeletion ? 'relay without deletion' : 'relay');
     if (losesDeletion) await query('create temporary table saved as table outbox');
     await this.#atOnce(rows.length, async () => {
-      for (const plan of rows) this.model.admit(this.model.store(plan));
-      await using _relay = this.#startRelay();
+      // The outcome of a repeat depends on which rows share a batch, so the model needs none or all of them to.
+      const isRepeat = rows.some(({ name }) => this.model.jobOf(name) !== undefined);
+      const maxBatchRows = pick(this.random, [isRepeat ? 1 : 2, 500]);
+      for (const [index, plan] of rows.entries()) {
+        const job = this.model.store(plan);
+        const isReplaced = rows.slice(index + 1).some(({ id, options }) => id === plan.id && options.replace);
+        if (isReplaced && rows.length <= maxBatchRows) job.state = 'gone';
+        else this.model.admit(job);
+      }
+      await using _relay = this.#startRelay(maxBatchRows);
       do await this.world.sleep(50);
       while (this.history.violation === undefined && (await query('select from outbox')).rows.length > 0);
     });
@@ -154,11 +162,11 @@ export class Application {
     await this.queue.unschedule(plan.name);
   }
 
-  #startRelay(): OutboxRelay {
+  #startRelay(maxBatchRows: number): OutboxRelay {
     const options = {
       pool: { connect: (): Promise<DatabaseConnection> => this.world.connectDatabase() },
       cluster: this.#relayCluster,
-      maxBatchRows: pick(this.random, [2, 500]),
+      maxBatchRows,
       onError: (error: Error) => this.history.violate('progress', `the relay reports ${error.stack}`),
     };
     const table = new OutboxTable(readOutboxOptions(outboxOptions));
