@@ -66,3 +66,60 @@ it('fails --strict, and an export with digests, if the schema cannot be read', a
   }
   expect(await target.run('consume secret --last 1 -e --json --schema-digests')).toMatchObject({ code: 1, stdout: '' });
 });
+
+async function register(cluster: typeof source, subject: string, messages: string): Promise<number> {
+  const file = join(directory.path, 'schema.proto');
+  writeFileSync(file, messages);
+  return JSON.parse((await cluster.run(['schemas', 'register', subject, file, '--json'])).stdout).id;
+}
+
+it('--map-ids keeps the version, the message and the unknown fields, whose loss --decode reports', async () => {
+  const events = (more: string) =>
+    `syntax = "proto3"; message Placed { string id = 1; ${more} } message Cancelled { string id = 1; }`;
+  const sourceId = await register(source, 'events-value', events('int32 total = 2;'));
+  await register(target, 'events-value', events('bool paid = 4;'));
+  const cancelled = (id: number) => Buffer.of(0, 0, 0, 0, id, 2, 2, 10, 1, 65, 80, 0x81, 1);
+  await source.run('produce events --whole', cancelled(sourceId));
+  const [load, lines] = ['produce events --from-json --schema events-value', await save('events --schema-digests')];
+  expect(await target.run(`${load} --map-ids`, lines)).toMatchObject(saying(1, 'not a version of events-value'));
+  const targetId = await register(target, 'events-value', events('int32 total = 2;'));
+  await register(target, 'events-value', events('int32 tax = 3;'));
+  expect(await target.run(load, lines)).toMatchObject(saying(1, 'add --map-ids'));
+  expect(await target.run(`${load} --map-ids`, await save('events'))).toMatchObject(saying(1, 'no schema digest'));
+  expect(await target.run(`${load} --map-ids --strict`, lines)).toEqual(silent);
+  expect(JSON.parse(await save('events', target)).value).toEqual({ base64: cancelled(targetId).toString('base64') });
+
+  const decoded = await source.run('consume events --from-beginning -e --decode --json --strict');
+  expect(decoded).toMatchObject({ code: 1, stderr: expect.stringMatching(/is a Cancelled.*unknown fields/s) });
+  expect(await target.run(load, decoded.stdout)).toMatchObject(saying(1, 'the fields of Cancelled'));
+  expect(await target.run(`${load} --message Cancelled`, decoded.stdout)).toEqual(silent);
+  expect(await target.run(load, JSON.stringify({ topic: 'events', value: '{"id":"A","tax":0}' }))).toEqual(silent);
+});
+
+it('a deletion names the version behind latest', async () => {
+  for (const field of ['', 'bool a = 1;']) await register(source, 'gone', `syntax = "proto3"; message M { ${field} }`);
+  const remove = 'schemas delete gone --schema-version latest';
+  expect((await source.run(remove)).stdout).toContain('(version 2)');
+  expect(await source.run(`${remove} --permanent --strict`)).toMatchObject(saying(2, 'live version 1'));
+  expect(await source.run('schemas show gone')).toMatchObject({ code: 0 });
+});
+
+it('a decoded copy does not move a value into the field that took over its name', async () => {
+  const version = (fields: string) => register(source, 'sums-value', `syntax = "proto3"; message M { ${fields} }`);
+  const load = (value: string) =>
+    source.run('produce sums --from-json --schema sums-value', JSON.stringify({ topic: 'sums', value }));
+  await version('int32 total = 1;');
+  await version('int32 total = 1; bool paid = 3;');
+  expect(await load('{"total":5}')).toEqual(silent);
+  await version('int32 old_total = 1; double total = 2;');
+  expect(await load('{"total":5}')).toMatchObject(saying(1, 'another number'));
+  expect(await load('{"old_total":0,"total":5}')).toEqual(silent);
+});
+
+it('--decode keeps the digits of JSON numbers', async () => {
+  const [file, value] = [join(directory.path, 'number.json'), '1234567890.123456789012345678'];
+  writeFileSync(file, '{"type":"number"}');
+  await source.run(['schemas', 'register', 'digits-value', file]);
+  await source.run('produce digits --schema digits-value', value);
+  expect(JSON.parse(await save('digits --decode'))).toMatchObject({ value });
+});

@@ -26,7 +26,7 @@ export { JsonSchema } from './json-schema/json-schema.ts';
 export { parseSchema } from './parse-schema.ts';
 export { ParsedSchemas, type SchemaSource } from './parsed-schemas.ts';
 export { ProtobufSchema } from './protobuf/protobuf-schema.ts';
-export { readFrame, type SchemaFrame, type SchemaId, writeFrame } from './records/frame.ts';
+export { readFrame, readPlace, type SchemaFrame, type SchemaId, writeFrame } from './records/frame.ts';
 export { encodeFramed, type FramedRecord, openFrame, type TypeCheck } from './records/framed-record.ts';
 export { formatRecord, parseRecord } from './records/json-text.ts';
 export { assertNoWriteTransforms, type RuleSet } from './records/write-rules.ts';

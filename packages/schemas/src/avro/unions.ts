@@ -50,6 +50,11 @@ export function createBranchFinder(union: UnionType): (value: unknown) => Chosen
   return (value) => (value instanceof ChosenBranch ? value : find(value));
 }
 
+function suggestBranch(value: unknown, names: readonly string[]): string | undefined {
+  const own = ArrayBuffer.isView(value) ? 'bytes' : typeof value;
+  return names.includes(own) ? own : names.find((name) => name !== 'null');
+}
+
 function createSearch(union: UnionType): (value: unknown) => ChosenBranch {
   const { branches } = union;
   const names = branches.map(typeName);
@@ -63,7 +68,7 @@ function createSearch(union: UnionType): (value: unknown) => ChosenBranch {
       const index = key === undefined || others.length > 0 ? -1 : indexOfName(names, key);
       if (index >= 0) return { index, value: (value as Record<string, unknown>)[key as string] };
       return refuseData(
-        `${show(value)} has to name its type: { ${JSON.stringify(names.find((name) => name !== 'null'))}: value }. The union has ${names.join(', ')}`,
+        `${show(value)} has to name its type: { ${JSON.stringify(suggestBranch(given, names))}: value }. The union has ${names.join(', ')}`,
       );
     };
   }

@@ -1,4 +1,4 @@
-import { isDate } from '@streambus/runtime';
+import { isDate, warnOnce } from '@streambus/runtime';
 import { withoutTrailingZeros } from './digits.ts';
 import { show } from './json.ts';
 import { refuseData } from './schema-error.ts';
@@ -17,7 +17,13 @@ export function formatDate(raw: unknown): unknown {
 }
 
 export function parseDate(value: unknown): unknown {
-  if (isDate(value)) return Math.floor(checkDate(value) / msPerDay);
+  if (isDate(value)) {
+    const offsetMs = value.getTimezoneOffset() * 60_000;
+    // Database drivers return a day as its local midnight, which east of Greenwich is on the previous day in UTC.
+    if (offsetMs < 0 && (checkDate(value) - offsetMs) % msPerDay === 0)
+      warnOfLocalDate('a Date at local midnight is encoded as the previous day', '2027-02-28');
+    return Math.floor(checkDate(value) / msPerDay);
+  }
   if (typeof value !== 'string') return value;
   return readUtc(value, `${value}T00:00:00Z`, 'a date such as "2027-02-28"') / msPerDay;
 }
@@ -58,7 +64,7 @@ export function formatTimestamp(raw: unknown, digits: number, zone: string): unk
 }
 
 export function parseTimestamp(value: unknown, digits: number, zone: string): unknown {
-  if (isDate(value)) return scale(BigInt(checkDate(value)), 3, digits);
+  if (isDate(value)) return scale(BigInt(readInstant(value, zone)), 3, digits);
   if (typeof value !== 'string') return value;
   const expected = zone === '' ? 'a local time such as "2027-02-28T17:30:00"' : 'a time such as "2027-02-28T17:30:00Z"';
   const pattern =
@@ -71,6 +77,17 @@ export function parseTimestamp(value: unknown, digits: number, zone: string): un
   const offsetMs = sign === undefined ? 0 : Number(`${sign}1`) * (Number(hours) * 60 + Number(minutes)) * 60_000;
   const ms = readUtc(value, `${time}Z`, expected) - offsetMs;
   return scale(BigInt(ms), 3, digits) + BigInt(readFraction(value, fraction, digits));
+}
+
+function readInstant(date: Date, zone: string): number {
+  const ms = checkDate(date);
+  if (zone === '' && date.getTimezoneOffset() !== 0)
+    warnOfLocalDate('a local-timestamp does not get the local time of a Date', '2027-02-28T17:30:00');
+  return ms;
+}
+
+function warnOfLocalDate(problem: string, example: string): void {
+  warnOnce(`${problem}, because a Date is read in UTC; pass a string such as "${example}"`, 'SB_DATE_IN_UTC');
 }
 
 function scale(value: bigint, from: number, to: number): bigint {

@@ -26,9 +26,19 @@ export class JsonComparison extends Comparison {
 
   fits(writer: Conjunction, reader: JsonNode, path: string, depth: number): boolean {
     this.spend(1 + writer.bases.length);
+    if (this.isStrict && Object.keys(reader).length > 0 && this.#hasDynamicRef(writer))
+      return this.report(
+        '$dynamicRef',
+        path,
+        `a $dynamicRef of ${this.roles.writer} may lead to a schema that allows more`,
+      );
     const values = writer.bases.find((base) => base.enum !== undefined)?.enum;
     if (values !== undefined) return this.#readValues(values, writer, reader, path, depth);
     return this.#readKeywords(writer, reader, path, depth);
+  }
+
+  #hasDynamicRef({ bases }: Conjunction): boolean {
+    return evaluatorsOf({ allOf: bases }).some(({ dynamicRef }) => dynamicRef !== undefined);
   }
 
   #readKeywords(writer: Conjunction, reader: JsonNode, path: string, depth: number): boolean {

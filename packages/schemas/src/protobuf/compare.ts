@@ -18,7 +18,7 @@ import { findOneofClashes } from './oneof-clashes.ts';
 /** Checks whether messages written with one .proto file can be read with another. */
 export class ProtoComparison {
   readonly problems: Incompatibility[] = [];
-  /** Names with another number. The wire format has only numbers, so such records are read without an error. */
+  /** Names with another number, and narrower types. The wire format shows neither, so registries accept them. */
   readonly misreads: Incompatibility[] = [];
   readonly #comparedEnums = new Set<ProtoEnum>();
   readonly #roles: Roles;
@@ -110,6 +110,13 @@ export class ProtoComparison {
     if (reader.label === 'required' && writer.label !== 'required')
       this.#report('REQUIRED_FIELD_ADDED', path, `the field ${reader.number} is required in ${roles.reader} only`);
     this.#compareTypes(reader, reader.type, writer.type, path, depth);
+    this.#compareCounts(reader, writer, path);
+  }
+
+  #compareCounts(reader: Field, writer: Field, path: string): void {
+    if (writer.label !== 'repeated' || reader.label === 'repeated') return;
+    const message = `the field ${reader.number} is repeated in ${this.#roles.writer} only, so several values become one`;
+    this.misreads.push({ code: 'FIELD_RANGE_CHANGED', path, message });
   }
 
   #compareTypes(field: Field, reader: FieldType, writer: FieldType, path: string, depth: number): void {
@@ -121,6 +128,8 @@ export class ProtoComparison {
     } else if (isMessage(reader) || isMessage(writer)) this.#report('FIELD_KIND_CHANGED', path, difference);
     else if (encodingOf(reader) !== encodingOf(writer)) this.#report('FIELD_SCALAR_KIND_CHANGED', path, difference);
     else if (typeof reader !== 'string' && typeof writer !== 'string') this.#compareEnums(reader, writer, path);
+    else if (!holdsAll(reader, writer))
+      this.misreads.push({ code: 'FIELD_RANGE_CHANGED', path, message: `${difference}, so some values do not fit` });
   }
 
   #compareNumbers({ name, number }: Field, reader: Message, writer: Message, parent: string): void {
@@ -178,6 +187,23 @@ function describe(type: FieldType): string {
 /** Types with the same wire encoding are compatible. */
 function encodingOf(type: FieldType): string {
   return typeof type === 'string' ? scalars[type] : 'varint';
+}
+
+const widerTypes: Readonly<Record<string, readonly string[]>> = {
+  bool: ['int32', 'uint32', 'int64', 'uint64'],
+  int32: ['int64'],
+  uint32: ['int64', 'uint64'],
+  sint32: ['sint64'],
+  string: ['bytes'],
+};
+
+/** For types of one wire encoding. An enum is read as an int32, and written only with its own numbers. */
+function holdsAll(reader: Exclude<FieldType, Message>, writer: Exclude<FieldType, Message>): boolean {
+  const own = typeof reader === 'string' ? reader : 'int32';
+  if (typeof writer === 'string') return own === writer || widerTypes[writer]?.includes(own) === true;
+  return (
+    own.startsWith('int') || [...writer.names.keys()].every((number) => number >= 0 && (own !== 'bool' || number <= 1))
+  );
 }
 
 /** Confluent's tools write a map as a repeated field whose message has `option map_entry = true`. */

@@ -15,12 +15,22 @@ const maxFilledFieldsPerByte = 8;
 
 /** @throws SchemaError INVALID_DATA */
 export function decodeMessage(bytes: Uint8Array, message: Message): unknown {
+  return finish(createDecoder(bytes, message).read(new Draft(message), bytes.length));
+}
+
+function createDecoder(bytes: Uint8Array, message: Message): Decoder {
   // The library's reader trusts lengths and wire types, so the code below runs only on valid records.
   const { filledFields } = validateMessage(bytes, message);
   const limit = maxFilledFields + maxFilledFieldsPerByte * bytes.length;
   if (filledFields > limit) refuseData(`the record has ${bytes.length} bytes, and its value more than ${limit} fields`);
-  const decoder = new Decoder(bytes);
-  return finish(decoder.read(new Draft(message), bytes.length));
+  return new Decoder(bytes);
+}
+
+/** Whether {@link decodeMessage} skips a field at any depth. @throws SchemaError INVALID_DATA */
+export function skipsFields(bytes: Uint8Array, message: Message): boolean {
+  const decoder = createDecoder(bytes, message);
+  decoder.read(new Draft(message), bytes.length);
+  return decoder.hasSkipped;
 }
 
 /** A message that is being read. A singular message may come in several parts, which are merged. */
@@ -36,6 +46,7 @@ class Draft {
 }
 
 class Decoder {
+  hasSkipped = false;
   readonly #bytes: Buffer;
   readonly #reader: BinaryReader;
 
@@ -56,7 +67,10 @@ class Decoder {
       else if (wireType === Wire.length && field?.label === 'repeated' && field.wireType !== Wire.startGroup) {
         const list = collectionOf<unknown[]>(field, draft);
         for (const blockEnd = reader.uint32() + reader.pos; reader.pos < blockEnd; ) list.push(this.#readValue(field));
-      } else reader.skip(wireType, tag >>> 3, maxDepth);
+      } else {
+        reader.skip(wireType, tag >>> 3, maxDepth);
+        this.hasSkipped = true;
+      }
     }
     return draft;
   }

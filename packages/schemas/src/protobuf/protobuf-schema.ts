@@ -8,7 +8,7 @@ import type { DecodeOptions, MessageOptions, ParseOptions, Schema, SchemaReferen
 import { refuseData, SchemaError } from '../base/schema-error.ts';
 import { ProtoComparison } from './compare.ts';
 import { type CompiledFile, compile, formatSource, serialize } from './compile.ts';
-import { decodeMessage, defaultOf } from './decode.ts';
+import { decodeMessage, defaultOf, skipsFields } from './decode.ts';
 import { encodeMessage } from './encode.ts';
 import { formatProto } from './format.ts';
 import { reducedFormsOf, sortOptionStatements } from './legacy-forms.ts';
@@ -144,6 +144,12 @@ export class ProtobufSchema implements Schema {
   decode(bytes: Uint8Array, { message }: DecodeOptions & MessageOptions = {}): unknown {
     requireBytes(bytes, 'bytes');
     return decodeMessage(bytes, messageOf(this.#findMessage(message)));
+  }
+
+  /** Whether a record has extensions or unknown fields, which `decode` omits. @throws SchemaError INVALID_DATA */
+  hasUnknownFields(bytes: Uint8Array, { message }: MessageOptions = {}): boolean {
+    requireBytes(bytes, 'bytes');
+    return skipsFields(bytes, messageOf(this.#findMessage(message)));
   }
 
   encode(value: unknown, { message }: MessageOptions = {}): Uint8Array {

@@ -51,7 +51,7 @@ function toExactNumber(source: string): unknown {
 function plain(value: unknown): unknown {
   if (Object.is(value, -0)) return rawJson('-0.0');
   if (typeof value === 'number') return Number.isFinite(value) ? value : String(value);
-  if (typeof value !== 'object' || value === null) return value;
+  if (typeof value !== 'object' || value === null || exactDigitsOf(value) !== undefined) return value;
   if (isUint8Array(value)) return { base64: Buffer.from(value).toString('base64') };
   return Array.isArray(value) ? value.map(plain) : mapValues(value, plain);
 }

@@ -41,7 +41,7 @@ await misuse('@streambus/schemas', {
   },
   exempt: {
     [reasons.errorClass]: 'SchemaError',
-    [reasons.pure]: `encodeFramed openFrame formatRecord parseRecord assertNoWriteTransforms parseSchema() ProtobufSchema()
+    [reasons.pure]: `encodeFramed openFrame readPlace formatRecord parseRecord assertNoWriteTransforms parseSchema() ProtobufSchema()
       AvroSchema().encoder AvroSchema().findReadProblems AvroSchema().decode AvroSchema().encode AvroSchema().formatTypes
       AvroSchema().fromStandardJson AvroSchema().findMisreads
       JsonSchema().findReadProblems JsonSchema().encode JsonSchema().formatTypes JsonSchema().root`,

@@ -9,9 +9,11 @@ import {
   formatRecord,
   openFrame,
   ParsedSchemas,
+  parseRecord,
   readFrame,
   type Schema,
   SchemaError,
+  type SchemaFrame,
   type SchemaId,
 } from '@streambus/schemas';
 import { shorten } from '../base/shorten.ts';
@@ -41,16 +43,15 @@ export async function decodeBatch(batch: Uint8Array, request: DecodeRequest): Pr
     const header = record.headers.findLast(({ key }) => key === `__${part}_schema_id`)?.value;
     const frame = record[part] === null ? undefined : readFrame(record[part], header);
     const known = frame && schemas.get(frame.id);
-    if (known === undefined) return undefined;
+    if (frame === undefined || known === undefined) return undefined;
     const { id, type, subject } = known;
     try {
       if (left <= 0) throw new SchemaError('INVALID_DATA', 'the records are too long to be shown together');
       // A lookup in the cache takes as long as the schema is.
       const schema = parsedById.get(id) ?? parsed.parse(known);
       parsedById.set(id, schema);
-      const opened = openFrame(schema, frame as NonNullable<typeof frame>);
-      const value = opened.decode();
-      const text = typeof value === 'string' ? value : formatRecord(value);
+      const opened = openFrame(schema, frame);
+      const text = toText(opened.decode(), schema, frame);
       left -= text.length;
       return { schema: { id, type, subject, name: opened.typeName }, text };
     } catch (thrown) {
@@ -65,4 +66,10 @@ export async function decodeBatch(batch: Uint8Array, request: DecodeRequest): Pr
     if (key !== undefined || value !== undefined) decoded.push({ offset: record.offset, key, value });
   }
   return decoded;
+}
+
+function toText(value: unknown, schema: Schema, { content }: SchemaFrame): string {
+  if (typeof value === 'string') return value;
+  // The decoded value has rounded the long numbers of a JSON record.
+  return formatRecord(schema.type === 'JSON' ? parseRecord(Buffer.from(content).toString().trim(), schema) : value);
 }

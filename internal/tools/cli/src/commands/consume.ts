@@ -21,7 +21,7 @@ import { toWarning, warnOrRefuse } from '../options/strict.ts';
 import { addWriterOptions } from '../options/text-options.ts';
 import { addTopicArgument, theTopics } from '../options/topic-argument.ts';
 import { stopOrClosedOutput } from '../output/stop-or-closed.ts';
-import { advise, type OnWarning } from '../output/warning.ts';
+import { advise, createWarner, type OnWarning } from '../output/warning.ts';
 import { formatOption } from '../records/format-notation.ts';
 import { createProgress } from '../records/progress.ts';
 import type { RecordSource } from '../records/record.ts';
@@ -169,7 +169,7 @@ async function printRecords(
     // Connecting may take long, and can be cancelled at any time because nothing has been read yet.
     const opening = openSource(topics, { ...options, from, onProblem }, connection, context, stop.signal);
     source = await Promise.race([opening, rejectionOf(stop.signal)]);
-    if (options.decode || options.schemaDigests) decoder = await openDecoder(options, connection, context);
+    if (options.decode || options.schemaDigests) decoder = await openDecoder(options, connection, context, onProblem);
     if (isWaiting(options, from, context)) context.stderr.write(waitingHint);
     if (isSavingDecoded(options, context)) advise(context, decodedHint, 'SB_EXPORT_DECODED');
     const output = createRecordOutput(context.stdout, write, stop.signal);
@@ -197,14 +197,20 @@ function rejectInterrupted(options: ConsumeOptions, signal: AbortSignal, printed
 }
 
 async function openDecoder(
-  { registry, decode }: ConsumeOptions,
+  { registry, decode, json, jsonValues }: ConsumeOptions,
   connection: ClientConnection,
   context: CliContext,
+  onProblem: OnWarning,
 ): Promise<RecordDecoder> {
-  const create = decode
-    ? (await import('../client/schemas/decode-records.ts')).createRecordDecoder
-    : (await import('../client/schemas/schema-digests.ts')).createDigestAdder;
-  return create(registry, connection, (text, code) => advise(context, text, code));
+  const notice: OnWarning = (text, code) => advise(context, text, code);
+  if (!decode) {
+    const { createDigestAdder } = await import('../client/schemas/schema-digests.ts');
+    return createDigestAdder(registry, connection, notice);
+  }
+  const { createRecordDecoder } = await import('../client/schemas/decode-records.ts');
+  const { createLossReporter } = await import('../client/schemas/decoded-losses.ts');
+  const onDecoded = json && !jsonValues ? createLossReporter(createWarner(context), onProblem) : undefined;
+  return createRecordDecoder(registry, connection, notice, onDecoded);
 }
 
 const waitingHint = 'waiting for new records; --from-beginning shows those that are there, and Ctrl-C ends\n';

@@ -26,6 +26,7 @@ const jsonFileName = /\.(?:jsonl?|(?:nd|geo|topo)json)$/i;
 export interface RecordOptions extends TextOptions, CsvOptions, StrictOption {
   readonly skipLines?: number;
   readonly fromJson?: true;
+  readonly mapIds?: true;
   readonly asIs?: true;
   readonly newTimestamps?: true;
   readonly binary?: true;
@@ -295,8 +296,7 @@ export function createRecordReader(
           `has an empty ${keyField}; all such records share one key, and compaction keeps only the last`,
           'SB_EMPTY_KEY',
         );
-      if (options.schema !== undefined) requireUtf8('value', record.value);
-      if (options.keySchema !== undefined) requireUtf8('key', record.key);
+      if (!options.mapIds) requireEncodable(record, options);
       const headers = [...record.headers, ...common];
       const chosen = key === undefined ? {} : { key: Buffer.from(key) };
       return encode(
@@ -331,7 +331,21 @@ function checkCombination(options: RecordOptions): void {
   checkNeeds(options);
 }
 
+function requireEncodable(record: RecordContent, { schema, keySchema }: RecordOptions): void {
+  for (const [part, subject] of [
+    ['value', schema],
+    ['key', keySchema],
+  ] as const) {
+    if (subject === undefined) continue;
+    if (record.schemaDigests?.[part] !== undefined)
+      throw new Error(`has a ${part} that is already encoded; add --map-ids`);
+    requireUtf8(part, record[part]);
+  }
+}
+
 function checkNeeds(options: RecordOptions): void {
+  if (options.mapIds && (!options.fromJson || (options.schema ?? options.keySchema) === undefined))
+    throw new CliError('CLI_USAGE', '--map-ids needs --from-json, and --schema or --key-schema');
   const { fromJson, csv, schema, keyField, asIs, newTimestamps, numericKeys, whole } = options;
   if (fromJson !== true && (asIs || newTimestamps))
     throw new CliError('CLI_USAGE', `${asIs ? '--as-is' : '--new-timestamps'} needs --from-json`);

@@ -76,11 +76,8 @@ export class IdReview {
   }
 
   #reportProblem({ part, frame }: IdSample, { kind, text }: IdProblem): void {
-    const remedy =
-      kind === 'unproved'
-        ? '"consume --json --schema-digests"'
-        : `--decode and import with ${schemaOptions[part]} SUBJECT`;
-    const message = `in this cluster, the schema id ${frame.id} of a ${part} ${text}; export with ${remedy}, or add --as-is`;
+    const mapping = kind === 'unproved' ? '' : ` and import with --map-ids ${schemaOptions[part]} SUBJECT`;
+    const message = `in this cluster, the schema id ${frame.id} of a ${part} ${text}; export with "consume --json --schema-digests"${mapping}, or add --as-is`;
     if (kind === 'misread') throw new CliError('CLI_FAILED', message);
     if (kind === 'unproved') this.#reportUnproved(message);
     else if (!this.#reported.has(part)) {

@@ -126,6 +126,12 @@ export function define(command: Command, context: CliContext): void {
     .option('--schema <SUBJECT>', 'each value is JSON, to encode with the latest schema of this subject')
     .option('--key-schema <SUBJECT>', 'the same for keys, which may also be text without quotes')
     .option('--message <NAME>', 'the Protobuf message of the values (default: the first one of the schema)')
+    .addOption(
+      new Option(
+        '--map-ids',
+        'for an export with --schema-digests: change only the schema ids, to those of the same schemas in --schema and --key-schema',
+      ).conflicts('message'),
+    )
     .option('--ignore-rules', 'encode even if a rule of the schema would encrypt or mask fields')
     .option('--registry <URL>', 'the schema registry (default: that of the brokers)')
     .option('--json', 'print a summary as JSON');

@@ -1,11 +1,21 @@
 import { toError } from '@streambus/runtime';
-import { formatRecord, openFrame, readFrame, type Schema, SchemaError, type SchemaId } from '@streambus/schemas';
+import {
+  formatRecord,
+  openFrame,
+  parseRecord,
+  readFrame,
+  type Schema,
+  SchemaError,
+  type SchemaFrame,
+  type SchemaId,
+} from '@streambus/schemas';
 import { readRegistered } from '@streambus/schemas/registry';
 import { CliError } from '../../base/errors.ts';
 import type { OnWarning } from '../../output/warning.ts';
 import type { ConsumedRecord } from '../../records/record.ts';
 import { schemaHeaderOf } from '../../records/schema-header.ts';
 import type { ClientConnection } from '../client-connection.ts';
+import type { OnDecoded } from './decoded-losses.ts';
 import { openRegistry } from './open-registry.ts';
 import { RefusedRequest, type RegistryClient, schemaPath } from './registry-client.ts';
 import { withShortFloats } from './short-floats.ts';
@@ -27,6 +37,7 @@ export function createRecordDecoder(
   registryUrl: string | undefined,
   connection: ClientConnection,
   notice: OnWarning,
+  onDecoded?: OnDecoded,
 ): RecordDecoder {
   const registry = openRegistry('--registry', registryUrl, connection);
   const known = new Map<string, Promise<Schema | SchemaProblem>>();
@@ -47,10 +58,7 @@ export function createRecordDecoder(
     const schema = await find(frame.id, record.topic);
     let problem: string;
     try {
-      if (!('problem' in schema)) {
-        const opened = openFrame(schema, frame);
-        return Buffer.from(formatRecord(withShortFloats(opened.decode(), schema, opened.typeName)));
-      }
+      if (!('problem' in schema)) return Buffer.from(formatFrame(schema, frame, onDecoded));
       ({ problem } = schema);
     } catch (thrown) {
       problem = `it does not match schema ${frame.id}: ${toError(thrown).message}`;
@@ -71,6 +79,15 @@ export function createRecordDecoder(
     },
     close: () => registry.close(),
   };
+}
+
+function formatFrame(schema: Schema, frame: SchemaFrame, onDecoded: OnDecoded | undefined): string {
+  const opened = openFrame(schema, frame);
+  const value = opened.decode();
+  onDecoded?.(schema, frame, opened.typeName);
+  // The decoded value has rounded the long numbers of a JSON record.
+  if (schema.type === 'JSON') return formatRecord(parseRecord(Buffer.from(frame.content).toString().trim(), schema));
+  return formatRecord(withShortFloats(value, schema, opened.typeName));
 }
 
 interface SchemaProblem {

@@ -1,5 +1,12 @@
 import { isJsonObject, toError } from '@streambus/runtime';
-import { assertNoWriteTransforms, encodeFramed, parseRecord, type Schema, SchemaError } from '@streambus/schemas';
+import {
+  assertNoWriteTransforms,
+  encodeFramed,
+  ProtobufSchema,
+  parseRecord,
+  type Schema,
+  SchemaError,
+} from '@streambus/schemas';
 import { readRegistered } from '@streambus/schemas/registry';
 import { CliError } from '../../base/errors.ts';
 import { toWarning } from '../../options/strict.ts';
@@ -9,6 +16,8 @@ import type { RecordContent } from '../../records/record.ts';
 import { schemaHeaderName } from '../../records/schema-header.ts';
 import type { ClientConnection } from '../client-connection.ts';
 import { createKeyConverter, createRowConverter } from './convert-rows.ts';
+import { readOriginCheck } from './decoded-origin.ts';
+import { readIdMapper } from './map-ids.ts';
 import { openRegistry } from './open-registry.ts';
 import { subjectPath } from './registered-versions.ts';
 
@@ -24,6 +33,9 @@ export interface EncodingOptions {
   readonly keySchema?: string;
   readonly message?: string;
   readonly registry?: string;
+  readonly mapIds?: true;
+  readonly fromJson?: true;
+  readonly asIs?: true;
   readonly ignoreRules?: true;
   /** Default: null, with a warning. */
   readonly emptyCells?: EmptyCells;
@@ -38,12 +50,13 @@ export type EncodeRecord = (record: RecordContent, row?: CsvRow) => RecordConten
 
 /** The source of the text of a key or a value. */
 interface Origin {
+  readonly record: RecordContent;
   readonly row: CsvRow | undefined;
   readonly isKeyString: boolean;
 }
 
 type ReadPart = (text: string, schema: Schema, origin: Origin) => unknown;
-type EncodePart = (text: Buffer, origin: Origin) => Buffer;
+type EncodePart = (text: Buffer, origin: Origin, part: 'key' | 'value') => Buffer;
 
 /**
  * Reads the latest schemas of the subjects, and returns a function that encodes records with them.
@@ -72,14 +85,24 @@ export async function readEncoder(
     options: { readonly message?: string } = {},
   ): Promise<EncodePart | undefined> => {
     if (name === undefined) return undefined;
+    if (encoding.mapIds) {
+      const mapId = await readIdMapper(registry, name, ignoreRules === true);
+      return (bytes, { record }, part) => mapId(bytes, record, part);
+    }
     const path = `${subjectPath(name)}/versions/latest`;
     const { id, schema, ruleSet } = await readRegistered((place) => registry.ask('GET', place), path);
     if (!ignoreRules) assertNoWriteTransforms(ruleSet);
+    const isChecked = encoding.fromJson && !encoding.asIs && schema instanceof ProtobufSchema;
+    const checkOrigin = isChecked ? await readOriginCheck(registry, name, schema, options.message, warn) : undefined;
     return (text, origin) => {
       try {
-        return Buffer.from(encodeFramed(schema, id, read(text.toString(), schema, origin), options));
+        const value = read(text.toString(), schema, origin);
+        if (origin.record.origin !== undefined) checkOrigin?.(value);
+        return Buffer.from(encodeFramed(schema, id, value, options));
       } catch (thrown) {
-        throw new Error(`does not match the schema of ${name}: ${toError(thrown).message}`);
+        const advice =
+          origin.record.origin === undefined ? '' : "; --map-ids keeps each record's own version and message";
+        throw new Error(`does not match the schema of ${name}: ${toError(thrown).message}${advice}`);
       }
     };
   };
@@ -103,7 +126,7 @@ export async function readEncoder(
       options,
     );
     return (record, row) => {
-      const origin = { row, isKeyString: record.isKeyString === true };
+      const origin = { record, row, isKeyString: record.isKeyString === true };
       const withValue = encode(record, 'value', encodeValue, origin);
       return encode(withNumericKey(withValue, converted, encoding, warn), 'key', encodeKey, origin);
     };
@@ -207,5 +230,5 @@ function encode(
   if (encodePart === undefined || text === null) return record;
   // A copied record may still name its former schema in a header.
   const headers = record.headers.filter(([name]) => name.toString() !== schemaHeaderName(part));
-  return { ...record, [part]: encodePart(text, origin), headers };
+  return { ...record, [part]: encodePart(text, origin, part), headers };
 }

@@ -4,8 +4,9 @@ import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import { addConnectionOptions } from '../../client/connection.ts';
 import { subjectPath } from '../../client/schemas/registered-versions.ts';
-import { RefusedRequest } from '../../client/schemas/registry-client.ts';
+import { RefusedRequest, type RegistryClient } from '../../client/schemas/registry-client.ts';
 import { followAlias, type RegistryOptions, withRegistry } from '../../client/schemas/with-registry.ts';
+import { type StrictOption, warnOrRefuse } from '../../options/strict.ts';
 import { type ConfirmOption, confirmOnTerminal } from '../../output/confirm.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { versionOption } from './version-option.ts';
@@ -18,7 +19,7 @@ Examples:
   streambus schemas delete orders-value --schema-version 3
   streambus schemas delete orders-value --permanent --yes`;
 
-interface DeleteOptions extends RegistryOptions, ResultOptions, ConfirmOption {
+interface DeleteOptions extends RegistryOptions, ResultOptions, ConfirmOption, StrictOption {
   readonly schemaVersion?: string;
   readonly permanent?: true;
 }
@@ -38,8 +39,43 @@ export function defineDelete(command: Command, context: CliContext): void {
     .action((subject: string, options: DeleteOptions) => run(subject, options, context));
 }
 
+/** Finds the number, so that the prompt names it, and a version that is registered meanwhile is not deleted. */
+async function resolveLatest(
+  registry: RegistryClient,
+  subject: string,
+  options: DeleteOptions,
+  context: CliContext,
+): Promise<string> {
+  const findLast = async (query: string): Promise<number | undefined> => {
+    try {
+      return (await registry.ask<readonly number[]>('GET', `${subjectPath(subject)}/versions${query}`)).at(-1);
+    } catch (thrown) {
+      // A deletion needs no permission to read.
+      if (thrown instanceof RefusedRequest && /^40[134]/.test(String(thrown.code))) return undefined;
+      throw thrown;
+    }
+  };
+  const live = await findLast('');
+  if (live === undefined) return 'latest';
+  const last = options.permanent && (await findLast('?deleted=true'));
+  if (last !== undefined && last > live)
+    warnOrRefuse(
+      context,
+      options,
+      `latest is the live version ${live} of ${subject}, not the soft-deleted ${last}; give --schema-version a number`,
+      'SB_SCHEMA_LATEST_IS_LIVE',
+    );
+  return `${live}`;
+}
+
 async function run(subject: string, options: DeleteOptions, context: CliContext): Promise<void> {
-  const { schemaVersion: version, permanent = false } = options;
+  const { schemaVersion, permanent = false } = options;
+  const version =
+    schemaVersion === 'latest'
+      ? await withRegistry(options, context, `cannot delete version latest of ${subject}`, (registry) =>
+          resolveLatest(registry, subject, options, context),
+        )
+      : schemaVersion;
   const describe = (name: string): string => (version === undefined ? name : `version ${version} of ${name}`);
   const target = await withRegistry(options, context, `cannot delete ${describe(subject)}`, (registry) =>
     followAlias(registry, subject, context).catch((thrown: unknown) => {
@@ -69,5 +105,11 @@ async function run(subject: string, options: DeleteOptions, context: CliContext)
     });
   });
   const versions = [deleted].flat();
-  printResult(context, options, { subject: target, versions }, `deleted ${versions.length} versions of ${target}\n`);
+  const number = schemaVersion === 'latest' ? ` (version ${deleted})` : '';
+  printResult(
+    context,
+    options,
+    { subject: target, versions },
+    `deleted ${versions.length} versions of ${target}${number}\n`,
+  );
 }
