@@ -114,7 +114,9 @@ async function offsetInBatch(
   return Math.max(start, records[index]?.offset ?? baseOffset + index);
 }
 
-export async function firstBatchRecords({ bytes }: Pick<FetchedBatches, 'bytes'>) {
+export async function firstBatchRecords({
+  bytes,
+}: Pick<FetchedBatches, 'bytes'>): Promise<readonly { readonly offset: number; readonly timestamp: number }[]> {
   const [batch] = completeBatches(bytes);
   if (batch === undefined) return [];
   const codec = await createCompression().load(batchCompression(batch) ?? 'none');
