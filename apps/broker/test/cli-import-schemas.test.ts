@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeDirectory, useBroker } from '@streambus-testing/broker';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { makeDirectory, runCommand, useBroker } from '@streambus-testing/broker';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 const source = useBroker();
 const target = useBroker({ config: { authorizerClassName: 'StandardAuthorizer', allowEveryoneIfNoAclFound: true } });
@@ -19,7 +19,7 @@ beforeAll(async () => {
     for (const name of ['same', 'swapped', 'secret']) {
       const names = name === 'swapped' && cluster === target ? ['to', 'from'] : ['from', 'to'];
       const fields = names.map((field) => ({ name: field, type: 'string' }));
-      const file = join(directory.path, 'schema.avsc');
+      const file = join(directory.path, `${name}.avsc`);
       writeFileSync(file, JSON.stringify({ type: 'record', name, fields }));
       await cluster.run(['schemas', 'register', `${name}-value`, file]);
       if (cluster === source) await source.run(`produce ${name} --schema ${name}-value`, '{"from":"a","to":"b"}\n');
@@ -122,4 +122,36 @@ it('--decode keeps the digits of JSON numbers', async () => {
   await source.run(['schemas', 'register', 'digits-value', file]);
   await source.run('produce digits --schema digits-value', value);
   expect(JSON.parse(await save('digits --decode'))).toMatchObject({ value });
+});
+
+describe('with authentication and ACLs', () => {
+  const adminPasswordFile = join(directory.path, 'admin.txt');
+  writeFileSync(adminPasswordFile, 'admin-secret', { mode: 0o600 });
+  const listeners = [{ name: 'SASL_PLAINTEXT', host: '127.0.0.1', port: 0 }];
+  const secured = useBroker({ config: { listeners, adminUser: 'admin', adminPasswordFile } });
+  const as = (user: string, args: string, input = '') =>
+    runCommand(args.split(' '), {
+      input,
+      environment: {
+        STREAMBUS_BOOTSTRAP: secured.broker.bootstrap,
+        STREAMBUS_USER: user,
+        STREAMBUS_PASSWORD: `${user}-secret`,
+      },
+    });
+
+  it('ids are verified with Write on the topic and Read on the subject', async () => {
+    await as('admin', 'users add ann', 'ann-secret');
+    await as('admin', 'topics create copy');
+    await as('admin', `schemas register same-value ${join(directory.path, 'same.avsc')}`);
+    await as('admin', 'acls add ann --allow write --topic copy');
+    const lines = await save('same --schema-digests');
+    const [load, registry] = ['produce copy --from-json --strict', `--registry http://${secured.broker.bootstrap}`];
+    expect(await as('ann', load, lines)).toMatchObject(saying(1, registry));
+    expect(await as('ann', `${load} ${registry}`, lines)).toMatchObject(saying(1, 'grant Read'));
+    await as('admin', 'acls add ann --allow read --subject same-value');
+    expect(await as('ann', `${load} ${registry}`, lines)).toEqual(silent);
+    expect(await as('ann', `${load} ${registry}`, await save('same'))).toMatchObject(
+      saying(0, '[SB_IMPORT_SCHEMA_UNPROVED]'),
+    );
+  });
 });

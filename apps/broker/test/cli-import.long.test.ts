@@ -1,6 +1,6 @@
-import { chmodSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runCommand, useBroker } from '@streambus-testing/broker';
+import { useBroker } from '@streambus-testing/broker';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { makeDirectory } from './cli-process.ts';
 
@@ -206,37 +206,6 @@ describe('schema ids of another cluster', () => {
       const lines = await save(source, 'payments', '--json');
       expect(await bare.run(['produce', 'payments', '--from-json', '--strict', ...registry], lines)).toMatchObject(
         saying(1, 'cannot be checked'),
-      );
-    });
-  });
-
-  describe('with authentication and ACLs', () => {
-    const adminPasswordFile = fileWith('admin.txt', 'admin-secret');
-    chmodSync(adminPasswordFile, 0o600);
-    const secured = useBroker({ config: { adminUser: 'admin', adminPasswordFile } });
-    const as = (user: string, args: string, input = '') =>
-      runCommand(args.split(' '), {
-        input,
-        environment: {
-          STREAMBUS_BOOTSTRAP: secured.broker.bootstrap,
-          STREAMBUS_USER: user,
-          STREAMBUS_PASSWORD: `${user}-secret`,
-        },
-      });
-
-    it('are verified with Write on the topic and Read on the subject', async () => {
-      await as('admin', 'users add ann', 'ann-secret');
-      await as('admin', 'topics create copy');
-      await as('admin', `schemas register payments-value ${join(directory.path, 'payments-value.proto')}`);
-      await as('admin', 'acls add ann --allow write --topic copy');
-      const lines = await save(source, 'payments', '--json --schema-digests');
-      const [load, registry] = ['produce copy --from-json --strict', `--registry http://${secured.broker.bootstrap}`];
-      expect(await as('ann', load, lines)).toMatchObject(saying(1, registry));
-      expect(await as('ann', `${load} ${registry}`, lines)).toMatchObject(saying(1, 'grant Read'));
-      await as('admin', 'acls add ann --allow read --subject payments-value');
-      expect(await as('ann', `${load} ${registry}`, lines)).toEqual(silent);
-      expect(await as('ann', `${load} ${registry}`, await save(source, 'payments', '--json'))).toMatchObject(
-        saying(0, '[SB_IMPORT_SCHEMA_UNPROVED]'),
       );
     });
   });

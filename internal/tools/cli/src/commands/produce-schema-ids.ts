@@ -108,7 +108,7 @@ export class IdReview {
       return this.#outage ?? (await this.#checker.check(registry, sample));
     } catch (thrown) {
       rethrowProgrammingError(thrown);
-      const message = `${toError(thrown).message}; ${remedyFor(thrown, registry)}`;
+      const message = describeFailure(thrown, registry, this.#options.connection);
       if (thrown instanceof RefusedRequest ? /^(?:401|5)/.test(String(thrown.code)) : thrown instanceof CliError)
         this.#outage = message;
       return message;
@@ -135,12 +135,12 @@ function describeUnchecked(reason: string): string {
   return `schema ids may have another meaning in this cluster, and cannot be checked: ${reason}, or add --as-is`;
 }
 
-function remedyFor(failure: unknown, registry: RegistryClient): string {
-  const status = failure instanceof RefusedRequest ? String(failure.code).slice(0, 3) : undefined;
-  if (status === '403') return 'grant Read on the subject';
-  if (status === '401' && !registry.hasCredentials)
-    return `send the password without TLS with --registry ${registry.url}`;
-  return 'check --registry';
+function describeFailure(failure: unknown, registry: RegistryClient, { security }: ClientConnection): string {
+  // The failure itself would ask for the user that the command already has.
+  if (security?.credentials !== undefined && !registry.hasCredentials)
+    return `without TLS, the registry gets no credentials; allow that with --registry ${registry.url}`;
+  const isDenied = failure instanceof RefusedRequest && String(failure.code).startsWith('403');
+  return `${toError(failure).message}; ${isDenied ? 'grant Read on the subject' : 'check --registry'}`;
 }
 
 async function hasOriginal(connection: ClientConnection, { record, part }: IdSample): Promise<boolean> {
