@@ -23,7 +23,7 @@ export interface IdSample {
 /** Further ids without a digest are not checked. Unlikely ids have their own limit, so that they displace no others. */
 const maxIds = 1000;
 /** Larger ids are rare, whereas one in 256 random keys begins like one. */
-export const maxLikelyId = 2 ** 24;
+export const maxLikelyId: number = 2 ** 24;
 /** The size of a 64-bit integer, which is a common key. */
 const longBytes = 8;
 
