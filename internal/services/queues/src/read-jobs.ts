@@ -87,10 +87,11 @@ export async function readJobs(
   for (const [batchOffset, some] of Map.groupBy(wanted, (job) => job.batchOffset)) {
     // A new job may not be committed yet.
     await log.whenApplied(batchOffset + 1);
-    const batch = await reader.loadOne(batchOffset);
+    const offsets = some.map(({ offset }) => offset);
+    const batch = await reader.loadOne(batchOffset, offsets);
     const load = (baseOffset: number): JobBatch | Promise<JobBatch> =>
       [batch, failures, outputs].find((each) => each?.baseOffset === baseOffset) ?? reader.loadOne(baseOffset);
-    const records = batch.records(some.map(({ offset }) => offset));
+    const records = batch.records(offsets);
     for (const [index, { offset, facts }] of some.entries()) {
       const { failureOffset, outputOffset } = facts;
       if (failureOffset > 0) failures = await load(failureOffset);

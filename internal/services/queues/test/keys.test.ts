@@ -234,6 +234,27 @@ it('a hold of the key delays only a job that has no key', async () => {
   expect(await runAll()).toBe('second');
 });
 
+it('a job does not share a fetch with an earlier one of its key that was moved behind it', async () => {
+  await using world = await createWorld(1);
+  const { add, fetchOne, acknowledge, request, startAll } = stepsOf(world);
+  await add(...keyed('a1', { keyConcurrency: 5, delayMs: 2500 }), ...keyed('a2', { keyConcurrency: 5 }));
+  const second = await fetchOne();
+  await add({ value: 'x'.repeat(10_000), id: 'filler' });
+  await request('cancel', { id: 'filler' });
+  await world.clock.advance(2600);
+  await acknowledge(second, release, { isUnused: true });
+  expect([await startAll(), await startAll()]).toEqual(['a1', 'a2']);
+});
+
+it('a page keeps only its own jobs of a large batch in memory', async () => {
+  await using world = await createWorld(1);
+  const { add, request } = stepsOf(world);
+  await add({ value: 'x'.repeat(200_000) }, ...keyed('a1'));
+  const { jobs = [] } = await request('page', { limit: 1 });
+  expect(jobs.map(({ value }) => String(value))).toEqual(['a1']);
+  expect(jobs[0]?.value?.buffer.byteLength).toBeLessThan(100_000);
+});
+
 it('the backlog of a key whose oldest job is active is moved, so that it does not keep the log', async () => {
   await using world = await createWorld(1);
   const { add, fetchOne, acknowledge, request, runAll } = stepsOf(world);

@@ -5,6 +5,7 @@ import type { ErrorName } from '@streambus/kafka';
 import type { Clock, Timer } from '@streambus/runtime';
 import type { JobChange, QueueLog } from '../log/queue-log.ts';
 import type { Holder } from '../log/state-batch.ts';
+import type { JobKey } from '../table/job-key.ts';
 import { rowStates } from '../table/job-rows.ts';
 import type { JobTable } from '../table/job-table.ts';
 import { InheritedHolds } from './inherited-holds.ts';
@@ -157,14 +158,20 @@ export class Dispatcher implements SharedPartition {
       !limits.maxAttempts &&
       table.get(row, 'attempts') >= Math.max(1, attemptLimitOf(table, row, deliveryCountLimit) - 1);
     const rows: number[] = [];
+    const lastOfKey = new Map<JobKey, number>();
     for (let bytes = 0, row = table.nextWaiting(); row !== undefined && rows.length < most; row = table.nextWaiting()) {
       bytes += table.get(row, 'sizeBytes');
       const mayCrash = isolates ? isSuspect(row) : crashRule.isLastChance(table.get(row, 'crashes'), maxCrashes);
       const isAlone = mayCrash || isLastDelivery(row);
-      if (!cache.has(row) || (rows.length > 0 && (isAlone || bytes > maxBytes || this.#wouldOvertake(row, rows))))
+      if (
+        !cache.has(row) ||
+        (rows.length > 0 && (isAlone || bytes > maxBytes || this.#wouldOvertake(row, rows, lastOfKey)))
+      )
         break;
       table.setState(row, rowStates.active);
       rows.push(row);
+      const key = table.rows.keyOf(row);
+      if (key !== undefined) lastOfKey.set(key, row);
       if (isAlone) break;
     }
     if (rows.length > 0) limiter.take(rows.length, startedMs);
@@ -178,10 +185,16 @@ export class Dispatcher implements SharedPartition {
     return { acquired: this.#rangesOf(rows).map((range) => ({ ...range, ...mark })), records };
   }
 
-  /** Workers start the jobs of a fetch by delivery count and then by offset, so a fetch has jobs of one priority. */
-  #wouldOvertake(row: number, taken: readonly number[]): boolean {
+  /**
+   * Workers start the jobs of a fetch by delivery count and then by offset. So a fetch has jobs of one priority, and ends
+   * where an earlier job of a key has a later offset, because it was moved.
+   */
+  #wouldOvertake(row: number, taken: readonly number[], lastOfKey: ReadonlyMap<JobKey, number>): boolean {
     const table = this.#table;
-    return !table.order.isByDueTime && table.get(row, 'priority') !== table.get(taken[0] ?? row, 'priority');
+    if (table.order.isByDueTime) return false;
+    const key = table.rows.keyOf(row);
+    if (key !== undefined && row < (lastOfKey.get(key) ?? row)) return true;
+    return table.get(row, 'priority') !== table.get(taken[0] ?? row, 'priority');
   }
 
   #rangesOf(rows: readonly number[]): AcquiredRecords[] {

@@ -2,6 +2,7 @@ import {
   batchBaseOffset,
   batchBaseTimestamp,
   batchHeaderBytes,
+  batchIsControl,
   batchMaxTimestamp,
   batchTimestampType,
   createRecordCursor,
@@ -24,12 +25,26 @@ export class JobBatch {
   readonly #section: Uint8Array;
   readonly #state: StateBatch | undefined;
 
-  /** @param decompressed - the records of a compressed batch @throws KafkaError */
-  constructor(batch: Uint8Array, decompressed: Uint8Array | undefined) {
-    this.#bytes = Buffer.from(batch);
-    this.#section = decompressed ?? this.#bytes.subarray(batchHeaderBytes);
-    this.#state = decodeStateBatch(this.#bytes);
+  /**
+   * @param decompressed - the records of a compressed batch
+   * @param offsets - the jobs that will be read, in ascending order. Of a producer's batch, only these are kept: each job
+   * of a page can lie in another batch of a megabyte
+   * @throws KafkaError
+   */
+  constructor(batch: Uint8Array, decompressed: Uint8Array | undefined, offsets: readonly number[] = []) {
+    const isState = batchIsControl(batch);
     this.baseOffset = batchBaseOffset(batch);
+    this.#bytes = Buffer.from(isState ? batch : batch.subarray(0, batchHeaderBytes));
+    this.#section = this.#copyRecords(decompressed ?? batch.subarray(batchHeaderBytes), isState ? [] : offsets);
+    this.#state = decodeStateBatch(this.#bytes);
+  }
+
+  #copyRecords(section: Uint8Array, offsets: readonly number[]): Uint8Array {
+    const records: Uint8Array[] = [];
+    for (const cursor = createRecordCursor(section); records.length < offsets.length && cursor.next(); )
+      if (this.baseOffset + cursor.offsetDelta === offsets[records.length])
+        records.push(section.subarray(cursor.start, cursor.end));
+    return Buffer.concat(records);
   }
 
   /** @param offsets - of jobs in this batch, in ascending order */

@@ -100,10 +100,11 @@ export class LogReader {
     }
   }
 
-  async loadOne(baseOffset: number): Promise<JobBatch> {
+  /** @param offsets - the jobs whose records are needed, in ascending order */
+  async loadOne(baseOffset: number, offsets: readonly number[] = []): Promise<JobBatch> {
     let found: JobBatch | undefined;
     await this.visit([baseOffset], (batch, section) => {
-      found = new JobBatch(batch, isCompressed(batch) ? section : undefined);
+      found = new JobBatch(batch, isCompressed(batch) ? section : undefined, offsets);
       return false;
     });
     if (found === undefined) throw this.missing(baseOffset);
