@@ -256,13 +256,14 @@ async function printKeyPages(): Promise<void> {
   if (streamBus === undefined) return;
   const pagePlan = { keys: readNumber('keys', values.keys), samples: readNumber('samples', values.samples ?? 200) };
   const rows: (string | number)[][] = [];
-  for (const jobs of readNumbers('jobs', values.jobs ?? '100000,1000000')) {
-    const { p50Ms, p99Ms, firstMs } = await measureKeyPages(streamBus, { ...pagePlan, jobs });
-    rows.push([jobs.toLocaleString('en'), p50Ms, p99Ms, firstMs]);
-  }
+  for (const addsInFlight of [500, 5000])
+    for (const jobs of readNumbers('jobs', values.jobs ?? '100000,1000000')) {
+      const { p50Ms, p99Ms, firstMs } = await measureKeyPages(streamBus, { ...pagePlan, jobs, addsInFlight });
+      rows.push([jobs.toLocaleString('en'), addsInFlight, p50Ms, p99Ms, firstMs]);
+    }
   printTable(
     `A page of ${pageJobs} jobs of one key`,
-    ['jobs in the queue', 'p50, ms', 'p99, ms', 'first call, ms'],
+    ['jobs in the queue', 'added at a time', 'p50, ms', 'p99, ms', 'first call, ms'],
     rows,
   );
 }

@@ -22,13 +22,13 @@ export const backlogs = {
 
 export type Backlog = keyof typeof backlogs;
 
-const addsInFlight = 5000;
 let queues = 0;
 
 export async function fill(
   queue: Queue<JobData>,
   jobs: number,
   optionsOf: (index: number) => AddOptions,
+  addsInFlight = 5000,
 ): Promise<void> {
   for (let first = 0; first < jobs; first += addsInFlight) {
     const indexes = Array.from({ length: Math.min(addsInFlight, jobs - first) }, (_, index) => first + index);

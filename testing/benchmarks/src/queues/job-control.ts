@@ -12,6 +12,8 @@ interface PagePlan {
   readonly jobs: number;
   readonly keys: number;
   readonly samples: number;
+  /** Concurrent adds share a record batch, and a page reads the batch of each of its jobs. */
+  readonly addsInFlight: number;
 }
 
 /**
@@ -22,13 +24,18 @@ interface PagePlan {
  */
 export async function measureKeyPages(
   broker: StreamBus,
-  { jobs, keys, samples }: PagePlan,
+  { jobs, keys, samples, addsInFlight }: PagePlan,
 ): Promise<LatencySummary & { readonly firstMs: number }> {
   const stride = Math.floor(jobs / (keys * 2 * pageJobs));
   if (stride === 0) throw new Error(`each key needs ${2 * pageJobs} jobs: raise --jobs, or lower --keys`);
   await using cluster = broker.connect();
-  const queue = cluster.queue<JobData>(`pages-${jobs}`);
-  await fill(queue, jobs, (index) => ({ key: index % stride === 0 ? `tenant-${(index / stride) % keys}` : 'bulk' }));
+  const queue = cluster.queue<JobData>(`pages-${jobs}-${addsInFlight}`);
+  await fill(
+    queue,
+    jobs,
+    (index) => ({ key: index % stride === 0 ? `tenant-${(index / stride) % keys}` : 'bulk' }),
+    addsInFlight,
+  );
   const timePage = async (sample: number): Promise<number> => {
     const key = `tenant-${sample % keys}`;
     const startedMs = performance.now();
