@@ -74,15 +74,26 @@ const loads: Readonly<Record<(typeof cells)[number], Load>> = {
   'one-key': jobsOf('tenant'),
 };
 
+/** Inserting rows one by one takes longer than draining them, so all rounds of a cell copy the table `backlog`. */
+async function prepareBacklog(load: Load): Promise<void> {
+  const transaction = await pool.connect();
+  try {
+    await transaction.query('begin');
+    for (let index = 0; index < rows; index++) await load.insert(transaction, 'backlog', index);
+    await transaction.query(`drop table if exists backlog; create table backlog as table streambus_outbox;
+      truncate streambus_outbox; commit`);
+  } finally {
+    transaction.release();
+  }
+}
+
 async function fill(load: Load, name: string): Promise<void> {
   await load.create(name);
   // The planner has the statistics of an empty table, as when a backlog begins.
   await pool.query('vacuum analyze streambus_outbox');
-  const transaction = await pool.connect();
-  await transaction.query('begin');
-  for (let index = 0; index < rows; index++) await load.insert(transaction, name, index);
-  await transaction.query('commit');
-  transaction.release();
+  const copy = `insert into streambus_outbox (id, topic, key, value, options)
+    select id, $1, key, value, options from backlog order by position`;
+  await pool.query(copy, [name]);
 }
 
 /** @returns rows per second, and the relay's CPU time per row in microseconds */
@@ -100,7 +111,7 @@ async function drain(load: Load, name: string, relayPool: pg.Pool): Promise<read
 }
 
 printMachine();
-const results: (string | number)[][] = [];
+const relayPools = new Map<string, pg.Pool>();
 for (const connection of connections) {
   if (connection === 'pgbouncer' && !hasPgBouncer()) {
     console.log('PgBouncer is not installed, so its cells are skipped.');
@@ -108,12 +119,20 @@ for (const connection of connections) {
   }
   const server =
     connection === 'direct' ? postgres : stack.use(await startPgBouncer(postgres.url, { pool_mode: 'transaction' }));
-  const relayPool = openPool(server.url);
-  for (const cell of cells) {
-    const measured: (readonly [number, number])[] = [];
-    for (let round = 0; round < rounds; round++)
-      measured.push(await drain(loads[cell], `${cell}-${connection}-${round}`, relayPool));
+  relayPools.set(connection, openPool(server.url));
+}
+const results: (string | number)[][] = [];
+for (const cell of cells) {
+  console.error(`${cell}: inserting ${rows} rows`);
+  await prepareBacklog(loads[cell]);
+  for (const [connection, relayPool] of relayPools) {
     const label = connection === 'direct' ? cell : `${cell}, PgBouncer`;
+    const measured: (readonly [number, number])[] = [];
+    for (let round = 1; round <= rounds; round++) {
+      const result = await drain(loads[cell], `${cell}-${connection}-${round}`, relayPool);
+      console.error(`${label}, round ${round} of ${rounds}: ${Math.round(result[0])} rows/s`);
+      measured.push(result);
+    }
     results.push([label, median(measured.map(([rate]) => rate)), median(measured.map(([, cpuUs]) => cpuUs))]);
   }
 }
