@@ -1,3 +1,4 @@
+import { createCompression } from '@streambus/kafka';
 import { hasRemoteStorage, type MetadataStore } from '@streambus/metadata';
 import { PartitionError, type RemoteRecords } from '@streambus/replication';
 import type { Closers, Disk, Logger } from '@streambus/runtime';
@@ -45,10 +46,9 @@ export async function openRemoteStorage(
     }
     return { open: (...partition) => closedRecords(store, warn, ...partition), follow: () => {}, status: undefined };
   }
-  const [{ RemoteStorage }, { openObjectStore }, { createCompression }] = await Promise.all([
+  const [{ RemoteStorage }, { openObjectStore }] = await Promise.all([
     import('../reading/remote-storage.ts'),
     import('@streambus/object-store'),
-    import('@streambus/kafka'),
   ]);
   const { clock, random, compression = createCompression() } = ports;
   let backup: RemoteSource | undefined;
