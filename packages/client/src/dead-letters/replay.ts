@@ -29,6 +29,10 @@ type Letter = DeadLetter<AnyRecord>;
 const maxStepBytes = 4 * 1024 * 1024;
 /** The size of a record that must first be read is unknown. */
 const assumedOriginalBytes = 64 * 1024;
+/** Just below the default limits of topics and requests. */
+const usualMaxRecordBytes = 1_000_000;
+/** At least what the encoding adds to a batch with one record, and to each header. */
+const overheadBytes = { batch: 100, header: 10 };
 
 /**
  * Sends dead letters back to the topic in which they failed: key, value and headers as they were, with a new timestamp.
@@ -79,6 +83,7 @@ class Replay {
   readonly #trustsOffsets: boolean;
   /** The number of the destination's partitions. Undefined before the first step. */
   #partitions: number | undefined;
+  #maxRecordBytes = usualMaxRecordBytes;
 
   constructor(cluster: Cluster, topic: string, options: ReplayOptions<AnyRecord>) {
     const { source, to = source, overwrite, trustOffsets } = options;
@@ -97,12 +102,16 @@ class Replay {
     this.#partitions ??= await this.#prepare();
     const incomplete = letters.filter((letter) => !isComplete(letter));
     const originals = await findOriginals(this.#cluster, this.#source, incomplete);
-    const target = await toCompressed(linkOf(this.#cluster), this.#destination);
+    const contents = letters.map((letter) => (isComplete(letter) ? letter.record : originals.get(letter)));
+    // A record may have fitted its topic only compressed. Its whole step takes the same way, which keeps the order.
+    const target = contents.some((content) => content !== undefined && sizeOf(content) > this.#maxRecordBytes)
+      ? await toCompressed(linkOf(this.#cluster), this.#destination)
+      : this.#destination;
     const sent: AnyRecord[] = [];
     const outcomes = await Promise.allSettled(
-      letters.map(async (letter) => {
+      letters.map(async (letter, index) => {
         const { partition, offset } = letter.record;
-        const reason = await this.#sendOne(target, letter, isComplete(letter) ? letter.record : originals.get(letter));
+        const reason = await this.#sendOne(target, letter, contents[index]);
         if (reason === undefined) sent.push(letter.record);
         else this.skipped.push({ partition, offset, reason });
       }),
@@ -113,7 +122,7 @@ class Replay {
   }
 
   /** @returns the reason why this record can never be sent, if there is one */
-  async #sendOne(target: Topic, letter: Letter, content: AnyRecord | undefined): Promise<string | undefined> {
+  async #sendOne(target: string | Topic, letter: Letter, content: AnyRecord | undefined): Promise<string | undefined> {
     const { source } = letter;
     const isRight = content !== undefined && (content === letter.record || isOriginal(letter, content));
     if (content === undefined || isRight === false)
@@ -137,7 +146,12 @@ class Replay {
     const topic = this.#destination;
     const { length } = await admin.offsets(topic, 'end');
     if (!this.#mayOverwrite) {
-      const policy = (await admin.config({ topic })).get('cleanup.policy')?.value;
+      const config = await admin.config({ topic });
+      this.#maxRecordBytes = Math.min(
+        Number(config.get('max.message.bytes')?.value ?? usualMaxRecordBytes),
+        usualMaxRecordBytes,
+      );
+      const policy = config.get('cleanup.policy')?.value;
       if (policy !== 'delete')
         throw invalid(
           `${topic} has cleanup.policy=${policy}, so a replayed record would replace newer values of its key; allow that with overwrite, or choose another destination`,
@@ -155,6 +169,15 @@ function toReplayed(record: AnyRecord): OutgoingRecord {
       ? record.listHeaders().map(({ key, value }) => [key, value] as const)
       : Object.entries(record.headers);
   return { ...record.encoded, headers: headers.filter(([name]) => isReplayedHeader(name)) };
+}
+
+function sizeOf(record: AnyRecord): number {
+  const { key, value } = record.encoded;
+  let bytes = overheadBytes.batch + (key?.length ?? 0) + (value?.length ?? 0);
+  for (const header of record instanceof DecodedRecord ? record.listHeaders() : [])
+    if (isReplayedHeader(header.key))
+      bytes += overheadBytes.header + Buffer.byteLength(header.key) + (header.value?.length ?? 0);
+  return bytes;
 }
 
 function isAboutRecord({ code, kafkaError }: ClientError): boolean {
