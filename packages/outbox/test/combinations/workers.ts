@@ -103,10 +103,15 @@ export class Workers {
     this.handlers.set(job, { worker, signal, finish: resolve });
     if (job.plan.workMs !== undefined) this.#world.clock.setTimer(job.plan.workMs, resolve);
     await promise;
+    return this.#end(job, name);
+  }
+
+  #end(job: Job, name: string): string {
     this.handlers.delete(job);
     const outcome = job.runs === 1 ? job.plan.outcome : 'success';
     this.#history.note(job.isReplaced ? 'end of a replaced job' : `end when ${job.state}`, name, outcome);
-    this.#endedCancelled[job.state === 'cancelled' ? 'add' : 'delete'](name);
+    if (job.state === 'cancelled') this.#endedCancelled.add(name);
+    else this.#endedCancelled.delete(name);
     this.#model.end(job, outcome);
     if (outcome === 'success') return name;
     throw outcome === 'failure' ? new NonRetryableError(name) : new Error(name);

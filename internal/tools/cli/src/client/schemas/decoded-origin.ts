@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isUint8Array } from '@streambus/runtime';
-import { type ProtobufSchema, type Schema, SchemaError } from '@streambus/schemas';
+import { type ProtobufSchema, SchemaError } from '@streambus/schemas';
 import { readRegistered } from '@streambus/schemas/registry';
 import type { OnWarning } from '../../output/warning.ts';
 import type { Registry } from './id-lookups.ts';
@@ -44,7 +44,7 @@ export async function readOriginCheck(
   };
 }
 
-async function readOlderVersions(registry: Registry, subject: string): Promise<readonly Schema[]> {
+async function readOlderVersions(registry: Registry, subject: string): Promise<readonly ProtobufSchema[]> {
   // An older version may refer to a subject that the user may not read.
   const skipRefusal = (thrown: unknown): undefined => {
     if (!(thrown instanceof RefusedRequest || thrown instanceof SchemaError)) throw thrown;
@@ -67,7 +67,7 @@ function findMessage(schema: ProtobufSchema, value: unknown): string | undefined
 }
 
 /** @returns undefined unless decoding with this schema can have given the value */
-function encodeIfExact(schema: Schema, message: string, value: unknown): Uint8Array | undefined {
+function encodeIfExact(schema: ProtobufSchema, message: string, value: unknown): Uint8Array | undefined {
   return attempt(() => {
     const bytes = schema.encode(value, { message });
     return shapeOf(schema.decode(bytes, { message })) === shapeOf(value) ? bytes : undefined;
