@@ -56,7 +56,7 @@ async function readOlderVersions(registry: Registry, subject: string): Promise<r
       .slice(-maxVersions, -1)
       .map((number) => readRegistered((place) => registry.ask('GET', place), `${path}/${number}`).catch(skipRefusal)),
   );
-  return found.flatMap((version) => (version?.schema.type === 'PROTOBUF' ? version.schema : []));
+  return found.flatMap((version) => (version?.schema.type === 'PROTOBUF' ? (version.schema as ProtobufSchema) : []));
 }
 
 function findMessage(schema: ProtobufSchema, value: unknown): string | undefined {
