@@ -7,7 +7,7 @@ import { type Clock, createTurns } from '@streambus/runtime';
 import type { QueueSettings } from './delivery/queue-settings.ts';
 import { type JobOptions, readJobOptions } from './log/job-options.ts';
 import { fingerprintOfAdd } from './table/add-index.ts';
-import { isIdTaken, isRepeatedAdd } from './table/duplicates.ts';
+import { isDuplicate } from './table/duplicates.ts';
 import { memoryOf } from './table/job-memory.ts';
 import { rowStates } from './table/job-rows.ts';
 import type { JobTable } from './table/job-table.ts';
@@ -135,7 +135,7 @@ export async function checkCapacity(
     const sizeBytes = cursor.end - cursor.start;
     if (sizeBytes > limits.maxBytes && limits.maxBytes > 0) return neverFits(name, index, sizeBytes, limits);
     const options = readJobOptions(headersOf(section, cursor), 0);
-    if (isDuplicate(options, table, limits, clock.wallTimeMs())) continue;
+    if (isDropped(options, table, limits, clock.wallTimeMs())) continue;
     const { jobs, bytes } = growthBy(options, sizeBytes, table);
     if (hasCapacity(table, jobs && added.jobs + jobs, bytes && added.bytes + bytes, limits)) {
       added.jobs += jobs;
@@ -150,19 +150,9 @@ export async function checkCapacity(
     : { kind: 'refused', code: 'POLICY_VIOLATION', ...reason, recordErrors };
 }
 
-function isDuplicate(
-  { id, addId, replaces }: JobOptions,
-  table: JobTable,
-  { dropsRepeats }: Limits,
-  nowMs: number,
-): boolean {
-  if (
-    addId &&
-    dropsRepeats &&
-    isRepeatedAdd(table, fingerprintOfAdd(id ?? new Uint8Array(), addId), replaces ? id : undefined)
-  )
-    return true;
-  return id !== undefined && !replaces && isIdTaken(table, id, nowMs);
+function isDropped(options: JobOptions, table: JobTable, { dropsRepeats }: Limits, nowMs: number): boolean {
+  const { id = new Uint8Array(), addId } = options;
+  return isDuplicate(table, options, addId && dropsRepeats ? fingerprintOfAdd(id, addId) : undefined, nowMs);
 }
 
 function growthBy({ id }: JobOptions, sizeBytes: number, table: JobTable): { jobs: number; bytes: number } {

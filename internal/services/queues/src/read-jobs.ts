@@ -8,6 +8,8 @@ import type { JobTable } from './table/job-table.ts';
 /** The limit for the jobs of one response or one move, which have at least one job. */
 export const maxReadBytes: number = 1024 * 1024;
 
+const maxConcurrentReads = 10;
+
 /** What the table knows of a job. */
 interface JobFacts {
   readonly row: number;
@@ -66,6 +68,29 @@ function batchOfEnd({ state, isCancelled }: JobFacts, ofFailure?: JobBatch, ofOu
   return state === rowStates.completed ? ofOutput : undefined;
 }
 
+interface WantedJob {
+  readonly offset: number;
+  readonly batchOffset: number;
+  readonly facts: JobFacts;
+}
+
+async function* loadBatches(
+  log: QueueLog,
+  wanted: readonly WantedJob[],
+  concurrency: number,
+): AsyncGenerator<{ batch: JobBatch; some: readonly WantedJob[] }> {
+  const groups = [...Map.groupBy(wanted, (job) => job.batchOffset)];
+  for (let first = 0; first < groups.length; first += concurrency) {
+    const reads = groups.slice(first, first + concurrency).map(async ([batchOffset, some]) => {
+      // A new job may not be committed yet.
+      await log.whenApplied(batchOffset + 1);
+      const offsets = some.map(({ offset }) => offset);
+      return { batch: await log.reader.loadOne(batchOffset, offsets), some };
+    });
+    yield* await Promise.all(reads);
+  }
+}
+
 /** Reads the first of some ascending rows, up to a limit on bytes. @throws PartitionError, KafkaError */
 export async function readJobs(
   log: QueueLog,
@@ -84,14 +109,12 @@ export async function readJobs(
   let failures: JobBatch | undefined;
   let outputs: JobBatch | undefined;
   let bytes = 0;
-  for (const [batchOffset, some] of Map.groupBy(wanted, (job) => job.batchOffset)) {
-    // A new job may not be committed yet.
-    await log.whenApplied(batchOffset + 1);
-    const offsets = some.map(({ offset }) => offset);
-    const batch = await reader.loadOne(batchOffset, offsets);
+  // With a limit, it is not known which of the later batches are needed.
+  const concurrency = maxBytes === Number.POSITIVE_INFINITY ? maxConcurrentReads : 1;
+  for await (const { batch, some } of loadBatches(log, wanted, concurrency)) {
     const load = (baseOffset: number): JobBatch | Promise<JobBatch> =>
       [batch, failures, outputs].find((each) => each?.baseOffset === baseOffset) ?? reader.loadOne(baseOffset);
-    const records = batch.records(offsets);
+    const records = batch.records(some.map(({ offset }) => offset));
     for (const [index, { offset, facts }] of some.entries()) {
       const { failureOffset, outputOffset } = facts;
       if (failureOffset > 0) failures = await load(failureOffset);

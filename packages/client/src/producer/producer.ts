@@ -79,7 +79,8 @@ export class Producer {
       const leader = link.view.brokers.get(link.view.leaderOf(topic, partition)?.id ?? -1);
       return leader === undefined ? '' : link.watch.advice(formatAddress(leader));
     };
-    const limits = { ...link.settings, acks, explainDelay, endsAtFailure: endsAtFailure === true };
+    const isJobQueue = (topic: string): boolean => link.topicCreator?.has(topic) === true;
+    const limits = { ...link.settings, acks, explainDelay, isJobQueue, endsAtFailure: endsAtFailure === true };
     this.#core = new ProducerCore(limits, link.view, link.ports.random, transaction !== undefined);
     this.#partitioner = new Partitioner(this.#core, link.ports.random);
     this.#loop = new PlanLoop(link, () => this.#run());

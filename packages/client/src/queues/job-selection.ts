@@ -106,8 +106,8 @@ const readRemove = define<Removal>('removeJobs', () =>
 );
 
 /**
- * Returns a page of a queue's jobs, the last added first. Only the first call at a leader, which builds an index, takes
- * longer in a large queue.
+ * Returns a page of a queue's jobs, the last added first. The first call at a leader builds an index, which takes some
+ * seconds per million jobs.
  *
  * @throws ClientError `CLIENT_INVALID`; `CLIENT_UNSUPPORTED` below metadata level 19
  */

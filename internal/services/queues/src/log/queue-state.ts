@@ -11,7 +11,7 @@ import {
   headersOf,
   jobHolds,
 } from '@streambus/kafka';
-import { isIdTaken, isRepeatedAdd } from '../table/duplicates.ts';
+import { isDuplicate, isIdTaken } from '../table/duplicates.ts';
 import { type RowState, rowFlags, rowStates } from '../table/job-rows.ts';
 import { JobTable } from '../table/job-table.ts';
 import type { AdderRange } from './adders.ts';
@@ -274,10 +274,8 @@ export class QueueState {
   #isDuplicateRow(row: number, id: Uint8Array, nowMs: number): boolean {
     const { table } = this;
     const addId = table.adds.of(row);
-    const replaces = id.length > 0 && table.has(row, rowFlags.replaces);
-    if (addId !== undefined && this.#dropsRepeats() && isRepeatedAdd(table, addId, replaces ? id : undefined))
-      return true;
-    return id.length > 0 && !replaces && isIdTaken(table, id, nowMs);
+    const job = { id: id.length > 0 ? id : undefined, replaces: table.has(row, rowFlags.replaces) };
+    return isDuplicate(table, job, addId && this.#dropsRepeats() ? addId : undefined, nowMs);
   }
 
   #drop(row: number, causeOffset: number, list: keyof Drops): void {

@@ -2,6 +2,21 @@ import type { Fingerprint } from './add-index.ts';
 import { rowFlags, rowStates } from './job-rows.ts';
 import type { JobTable } from './job-table.ts';
 
+/**
+ * Whether a new job is dropped.
+ *
+ * @param addId - undefined if the job has none, or repeated adds are not dropped yet
+ */
+export function isDuplicate(
+  table: JobTable,
+  { id, replaces }: { readonly id: Uint8Array | undefined; readonly replaces: boolean },
+  addId: Fingerprint | undefined,
+  nowMs: number,
+): boolean {
+  if (addId !== undefined && isRepeatedAdd(table, addId, replaces ? id : undefined)) return true;
+  return id !== undefined && !replaces && isIdTaken(table, id, nowMs);
+}
+
 /** Whether a new job with this id is dropped, unless it is a replacement. */
 export function isIdTaken(table: JobTable, id: Uint8Array, nowMs: number): boolean {
   if (table.unfinishedWith(id).some((row) => holdsId(table, row))) return true;
@@ -30,7 +45,7 @@ export function isIdKeptBy(table: JobTable, row: number, nowMs: number): boolean
  *
  * @param replacedId - the id of a replacement
  */
-export function isRepeatedAdd(table: JobTable, addId: Fingerprint, replacedId: Uint8Array | undefined): boolean {
+function isRepeatedAdd(table: JobTable, addId: Fingerprint, replacedId: Uint8Array | undefined): boolean {
   const stored = table.adds.find(addId).filter((row) => !table.isReplaced(row));
   if (stored.length === 0 || replacedId === undefined) return stored.length > 0;
   return table.unfinishedWith(replacedId).every((row) => stored.includes(row) || !holdsId(table, row));

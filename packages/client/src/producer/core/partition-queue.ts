@@ -45,6 +45,7 @@ export class PartitionQueue<Receipt> {
   triedEpoch: number | undefined;
   /** The batch size limit learned from the broker's errors. */
   maxBatchBytes: number = Number.POSITIVE_INFINITY;
+  maxBatchRecords: number = Number.POSITIVE_INFINITY;
   /** The size of the last batch that was sent. */
   lastBatchBytes = 0;
   /** The time of a response from a distant leader, or 0 if no batch may follow those in flight. */

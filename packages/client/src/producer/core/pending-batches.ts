@@ -19,6 +19,8 @@ export interface ProducerLimits {
   readonly endsAtFailure?: boolean;
   /** Default -1. With 1, an acknowledged batch can be lost, and the next leader may not know its producer. */
   readonly acks?: -1 | 1 | undefined;
+  /** Whether the records of a topic are jobs. */
+  readonly isJobQueue?: (topic: string) => boolean;
   /** Returns text to append to the timeout error of records. */
   readonly explainDelay?: (partition: TopicPartition) => string;
 }
@@ -39,6 +41,11 @@ export interface Settlement<Receipt> {
 
 /** A batch is closed after this time, so that an outage fails whole batches. They are joined again for a request. */
 const maxBatchAgeMs = 1000;
+/**
+ * A broker reads a whole batch for one of its jobs, so a page of 50 jobs could otherwise read 50 MB. The limit does not
+ * apply where further round trips would hold up the producer: to a distant leader, and to a backlog.
+ */
+const maxBatchJobs = 256;
 /** Wake-up times are rounded to multiples of this, so that waiting partitions are checked together. */
 const gridMs = 16;
 
@@ -123,10 +130,12 @@ export class PendingBatches<Receipt> {
     const { open } = queue;
     const before = open?.byteLength ?? 0;
     const mayJoin = open !== undefined && open.codec === codec && nowMs - open.createdMs < maxBatchAgeMs;
-    if (mayJoin && open.add(record, receipt, maxBytes)) {
+    if (mayJoin && open.count < queue.maxBatchRecords && open.add(record, receipt, maxBytes)) {
       this.#bufferedBytes += open.byteLength - before + recordOverheadBytes;
       return false;
     }
+    const isLimited = queue.distantMs === 0 && this.#limits.isJobQueue?.(queue.topic) === true;
+    queue.maxBatchRecords = isLimited ? maxBatchJobs : Number.POSITIVE_INFINITY;
     // A batch will probably be as large as the one before it, and growing would copy it.
     const expectedBytes = Math.min(before || queue.lastBatchBytes, maxBytes);
     const batch = new Batch<Receipt>(queue.topic, queue.partition, nowMs, codec, expectedBytes);
@@ -140,7 +149,7 @@ export class PendingBatches<Receipt> {
    * Removes the withdrawn records of a partition's next batch, and adds the batches behind it as far as they fit.
    * Otherwise a backlog would take one round trip for each second in which it grew.
    */
-  prepareNext(queue: PartitionQueue<Receipt>): void {
+  prepareNext(queue: PartitionQueue<Receipt>, nowMs: number): void {
     const { waiting } = queue;
     for (let [batch] = waiting; batch?.hasWithdrawn || batch?.receipts.length === 0; [batch] = waiting) {
       waiting.shift();
@@ -151,6 +160,8 @@ export class PendingBatches<Receipt> {
     if (queue.failures > 0 || queue.inFlight.length > 0) return;
     const maxBytes = Math.min(this.#limits.maxBatchBytes, queue.maxBatchBytes);
     for (let [batch, next] = waiting; batch !== undefined && next !== undefined; [, next] = waiting) {
+      const mayGrow = queue.distantMs > 0 || nowMs - batch.createdMs >= maxBatchAgeMs;
+      if (!mayGrow && batch.count + next.count > queue.maxBatchRecords) return;
       const before = batch.bufferedBytes + next.bufferedBytes;
       if (!batch.absorb(next, maxBytes)) return;
       this.#bufferedBytes += batch.bufferedBytes - before;

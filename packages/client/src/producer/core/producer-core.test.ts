@@ -140,6 +140,18 @@ describe('a backlog', () => {
   });
 });
 
+it.each([
+  ['jobs', 0, 256],
+  ['jobs', 1000, 1000],
+  ['orders', 0, 1000],
+])('of 1,000 %s that have waited %i ms, the first batch has %i', (topic, waitedMs, count) => {
+  const roomy = { ...limits, maxBatchBytes: 1_000_000, isJobQueue: (name: string) => name === 'jobs' };
+  const core = new ProducerCore<number>(roomy, { leaderOf: () => ({ id: 1, epoch: 0 }) }, createSeededRandom(1));
+  core.identify({ producerId: 1, producerEpoch: 0 });
+  for (let index = 0; index < 1000; index++) core.append(topic, 0, { value: 'x', timestamp: 0 }, index, 0);
+  expect(core.plan(waitedMs).requests[0]?.batches[0]?.count).toBe(count);
+});
+
 describe('records of concurrent callers', () => {
   /** Sends a first wave of records to three brokers, of which the first responds. Then one more record is queued. */
   function start(records: number, valueBytes = 10) {

@@ -262,7 +262,7 @@ export class ProducerCore<Receipt> {
     for (const queue of this.#ready) {
       if (left-- === 0) break;
       this.#ready.delete(queue);
-      this.#batches.prepareNext(queue);
+      this.#batches.prepareNext(queue, nowMs);
       const [batch] = queue.waiting;
       if (queue.isIdle) this.#forget(queue);
       if (batch === undefined || !this.#maySend(queue, nowMs)) continue;
