@@ -8,6 +8,7 @@ const benchmarks: Readonly<Record<string, () => Promise<unknown>>> = {
   cluster: () => import('./cluster/bench.ts'),
   compaction: () => import('./compaction/bench.ts'),
   'consumer-groups': () => import('./consumer-groups/bench.ts'),
+  disruptions: () => import('./disruptions/bench.ts'),
   failover: () => import('./failover/bench.ts'),
   'kafka-tools': () => import('./kafka-tools/bench.ts'),
   mirror: () => import('./mirror/bench.ts'),

@@ -14,6 +14,7 @@
  * the records per second may follow it.
  *
  * CLIENT_PROPERTIES in the environment has further properties of librdkafka, `key=value`, one on each line. They override those of the mode.
+ * With `enable.partition.eof=true`, a consumer also ends when it has reached the end of each partition.
  * RECORD_VALUES names a file from which `produce` and `paced` cut their values in turn. Without it, all bytes of a value are the same.
  *
  * librdkafka sends a request for each partition. Without idempotence it has any number of them in flight, and Apache Kafka handles one of a connection
@@ -22,6 +23,7 @@
 #include <librdkafka/rdkafka.h>
 #include <math.h>
 #include <pthread.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -197,6 +199,12 @@ static struct second {
   double worst_ms;
 } *seconds;
 static double first_second_ms;
+static volatile sig_atomic_t stop_requested;
+
+static void request_stop(int signal_number) {
+  (void)signal_number;
+  stop_requested = 1;
+}
 
 static void on_sustained_delivery(rd_kafka_t *client, const rd_kafka_message_t *message, void *opaque) {
   (void)client;
@@ -213,6 +221,7 @@ static void on_sustained_delivery(rd_kafka_t *client, const rd_kafka_message_t *
 /*
  * A latency begins at the planned time of the send, so a stall counts for every record that it holds up, also outside the client's queue.
  * Every tenth record has one of 100,000 keys, and goes to TOPIC-compacted.
+ * The line "started" marks the beginning of the schedule. SIGTERM ends the schedule with the current second.
  */
 static int sustain(rd_kafka_t *client, const char *topic, size_t record_bytes, double duration_ms) {
   char compacted[256], *value = calloc(1, record_bytes);
@@ -226,8 +235,12 @@ static int sustain(rd_kafka_t *client, const char *topic, size_t record_bytes, d
   }
   if (rd_kafka_flush(client, 60000)) die("flush", "the first records were not acknowledged");
   seconds = all;
+  signal(SIGTERM, request_stop);
+  puts("started");
+  fflush(stdout);
   first_second_ms = now_ms();
   for (size_t count = 0;; count++) {
+    if (stop_requested) duration_ms = fmin(duration_ms, ceil((now_ms() - first_second_ms) / 1e3) * 1e3);
     double planned_ms = records_per_second > 0 ? first_second_ms + (double)count * 1e3 / records_per_second : now_ms();
     if (planned_ms - first_second_ms >= duration_ms - 0.001) break;
     while (now_ms() < planned_ms) rd_kafka_poll(client, 1);
@@ -238,6 +251,7 @@ static int sustain(rd_kafka_t *client, const char *topic, size_t record_bytes, d
     rd_kafka_poll(client, 0);
   }
   if (rd_kafka_flush(client, 300000)) die("flush", "the last records were not acknowledged");
+  second_count = (size_t)ceil(duration_ms / 1e3);
   for (struct second *second = all; second < all + second_count; second++) {
     int bucket = 0;
     for (unsigned seen = second->buckets[0]; seen < second->records * 0.99;) seen += second->buckets[++bucket];
@@ -276,9 +290,18 @@ static int consume(rd_kafka_t *client, const char *topic, size_t records, double
   start_at(client, topic, from);
   size_t count = 0, bytes = 0;
   double started = 0, ended = 0, begun = now_ms(), processor = 0;
-  while (now_ms() - begun < duration_ms && count < records) {
+  int behind = partitions;
+  char reached_end[partitions];
+  memset(reached_end, 0, sizeof reached_end);
+  while (now_ms() - begun < duration_ms && count < records && behind > 0) {
     rd_kafka_message_t *message = rd_kafka_consumer_poll(client, 100);
     if (message == NULL) continue;
+    if (message->err == RD_KAFKA_RESP_ERR__PARTITION_EOF) {
+      if (!reached_end[message->partition]) behind--;
+      reached_end[message->partition] = 1;
+      rd_kafka_message_destroy(message);
+      continue;
+    }
     if (message->err) die("consume", rd_kafka_message_errstr(message));
     /* From the first record on: what came before is the finding of the broker. */
     if (count++ == 0) {

@@ -7,15 +7,27 @@ import { type BrokerProcessesOptions, startBrokerProcesses } from '@streambus-te
 import { OptionError } from '../options.ts';
 import type { Contender } from './contender.ts';
 
+export interface StartedCluster extends Contender {
+  /** Stops a broker with SIGTERM, starts it again, and updates `pids`. Ids begin at 1. */
+  restart(id: number): Promise<void>;
+}
+
 /** Starts a StreamBus cluster that ends with `stack`. */
 export async function startStreamBus(
   stack: AsyncDisposableStack,
   options: BrokerProcessesOptions,
-): Promise<Contender & { readonly adminUrls: readonly string[] }> {
+): Promise<StartedCluster & { readonly adminUrls: readonly string[] }> {
   const cluster = stack.use(await startBrokerProcesses({ readyTimeoutMs: 300_000, ...options }));
   const brokers = cluster.ids.map((id) => cluster.of(id));
   const adminUrls = brokers.map(({ adminUrl }) => adminUrl);
-  return { name: 'streambus', bootstrap: cluster.bootstrap, pids: brokers.map(({ pid }) => pid), adminUrls };
+  const pids = brokers.map(({ pid }) => pid);
+  const restart = async (id: number): Promise<void> => {
+    await cluster.of(id).stop();
+    await cluster.start(id);
+    pids[id - 1] = cluster.of(id).pid;
+    adminUrls[id - 1] = cluster.of(id).adminUrl;
+  };
+  return { name: 'streambus', bootstrap: cluster.bootstrap, pids, adminUrls, restart };
 }
 
 /** Accepts a built checkout of this repository, or an installed `streambus` package. */
@@ -29,13 +41,13 @@ export function findBinary(checkout: string): string {
 export const kafkaJavaOptions: readonly string[] = ['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'];
 
 /** Starts an Apache Kafka cluster that ends with `stack`. @throws MissingError */
-export async function startKafka(stack: AsyncDisposableStack, options: ApacheKafkaOptions): Promise<Contender> {
+export async function startKafka(stack: AsyncDisposableStack, options: ApacheKafkaOptions): Promise<StartedCluster> {
   // The session timeout lets its brokers be suspended while others are measured.
   const settings = { 'broker.session.timeout.ms': 600_000, ...options.settings };
-  const { bootstrap, pids } = stack.use(
+  const { bootstrap, pids, restart } = stack.use(
     await startApacheKafka({ ...options, javaOptions: kafkaJavaOptions, settings }),
   );
-  return { name: 'kafka', bootstrap, pids };
+  return { name: 'kafka', bootstrap, pids, restart };
 }
 
 /** Writes a CA's certificate, and one key with its certificate for three brokers, as PEM files. Returns their paths. */

@@ -1,27 +1,44 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { freePort, runOrThrow } from '@streambus-testing/harness';
-import type { ClientAccess, Contender } from '../cluster/contender.ts';
-import { startKafka, startStreamBus, writeCertificates } from '../cluster/start.ts';
+import { type ClientAccess, createMeasuredTopic } from '../cluster/contender.ts';
+import type { Flush } from '../cluster/plan.ts';
+import { type StartedCluster, startKafka, startStreamBus, writeCertificates } from '../cluster/start.ts';
 
 export const systems = ['streambus', 'kafka'] as const;
 
 export type System = (typeof systems)[number];
 
 /** Three brokers that replicate over TLS. */
-export interface TlsCluster extends Contender {
+export interface TlsCluster extends StartedCluster {
   readonly clients: ClientAccess;
   /** Empty for Apache Kafka. */
   readonly adminUrls: readonly string[];
 }
 
+export interface TlsClusterOptions {
+  readonly directory: string;
+  /** The directory of StreamBus's backup. Apache Kafka has no backup. */
+  readonly backup?: string | undefined;
+  /** The `bin/streambus.js` of another checkout. */
+  readonly binary?: string | undefined;
+}
+
+export const topic = 'sustained';
+export const compactedTopic = `${topic}-compacted`;
+export const partitions = 12;
+export const recordBytes = 1024;
+const mebibyte = 2 ** 20;
+const retention = { 'segment.bytes': 64 * mebibyte, 'retention.bytes': 128 * mebibyte };
+const compaction = { 'segment.bytes': 16 * mebibyte, 'cleanup.policy': 'compact' };
+
 /** With the default of five minutes, the disk would be full before the first check. */
 const retentionCheckMs = 10_000;
 
-/** Starts a cluster that ends with `stack`. StreamBus backs up to `backup`, if given; Apache Kafka has no backup. */
+/** Starts a cluster that ends with `stack`. */
 export async function startTlsCluster(
   system: System,
-  { directory, backup }: { readonly directory: string; readonly backup: string | undefined },
+  { directory, backup, binary }: TlsClusterOptions,
   stack: AsyncDisposableStack,
 ): Promise<TlsCluster> {
   const { ca, keystore } = await writeCertificates(directory);
@@ -34,6 +51,8 @@ export async function startTlsCluster(
     'ssl.truststore.type': 'PEM',
     'ssl.truststore.location': ca,
     'log.retention.check.interval.ms': retentionCheckMs,
+    // This is StreamBus's default. With Kafka's, a restarted broker would lead nothing for up to five minutes.
+    'leader.imbalance.check.interval.seconds': 5,
   };
   if (system === 'kafka') {
     const settings = { ...common, 'inter.broker.listener.name': 'SSL' };
@@ -46,10 +65,16 @@ export async function startTlsCluster(
   };
   const cluster = await startStreamBus(stack, {
     dataDir: directory,
+    binary: () => binary,
     settings: Object.entries(settings).map(([name, value]) => `${name}=${value}`),
     ownSettings: (id, port) => [`listeners=PLAINTEXT://127.0.0.1:${port},${listener(id)}`],
   });
   return { ...cluster, clients };
+}
+
+export async function createTopics(cluster: TlsCluster, flush: Flush): Promise<void> {
+  await createMeasuredTopic(cluster, topic, partitions, flush, retention);
+  await createMeasuredTopic(cluster, compactedTopic, 3, flush, compaction);
 }
 
 /** Reads a metric without labels from every broker. NaN for Apache Kafka. */

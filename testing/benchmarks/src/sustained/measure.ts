@@ -1,25 +1,23 @@
 import { mkdtemp, rm, statfs } from 'node:fs/promises';
 import { setTimeout } from 'node:timers/promises';
-import { makeTemporaryDirectory, runProgram, startLineProcess } from '@streambus-testing/harness';
-import { createMeasuredTopic } from '../cluster/contender.ts';
+import { makeTemporaryDirectory, runProgram } from '@streambus-testing/harness';
 import { createLoad } from '../cluster/load.ts';
 import type { Flush } from '../cluster/plan.ts';
-import { freeBackupBlocks, readMetric, type System, startTlsCluster } from './cluster.ts';
+import {
+  createTopics,
+  freeBackupBlocks,
+  partitions,
+  readMetric,
+  recordBytes,
+  type System,
+  startTlsCluster,
+  topic,
+} from './cluster.ts';
+import { type Second, startProducer } from './producer.ts';
 
-const topic = 'sustained';
-const partitions = 12;
-const recordBytes = 1024;
-const mebibyte = 2 ** 20;
 const catchUpEveryMs = 60_000;
 const watchEveryMs = 5000;
 const minFreeBytes = 5e9;
-
-/** The records that were planned for one second. */
-export interface Second {
-  readonly records: number;
-  readonly p99Ms: number;
-  readonly worstMs: number;
-}
 
 export interface Plan {
   readonly system: System;
@@ -53,22 +51,16 @@ export async function measure(plan: Plan, program: string, owner: AsyncDisposabl
     ? stack.adopt(await mkdtemp('/dev/shm/streambus-backup-'), (path) => rm(path, { recursive: true }))
     : undefined;
   const cluster = await startTlsCluster(plan.system, { directory, backup }, stack);
-  const retention = { 'segment.bytes': 64 * mebibyte, 'retention.bytes': 128 * mebibyte };
-  await createMeasuredTopic(cluster, topic, partitions, plan.flush, retention);
-  const compaction = { 'segment.bytes': 16 * mebibyte, 'cleanup.policy': 'compact' };
-  await createMeasuredTopic(cluster, `${topic}-compacted`, 3, plan.flush, compaction);
+  await createTopics(cluster, plan.flush);
 
   const { bootstrap, properties } = cluster.clients;
   const durationMs = (plan.warmUpSeconds + plan.durationSeconds) * 1000;
   const endMs = performance.now() + durationMs;
-  const parameters = ['sustain', bootstrap, topic, recordBytes, durationMs, partitions, plan.rate].map(String);
-  const producer = stack.use(startLineProcess(program, parameters, { CLIENT_PROPERTIES: properties }));
+  const producer = stack.use(await startProducer(program, cluster, plan.rate, durationMs));
   let isProducing = true;
-  const produce = async (): Promise<void> => {
-    const code = await producer.ended;
+  const produced = producer.finish().finally(() => {
     isProducing = false;
-    if (code !== 0) throw new Error(`the producer failed against ${plan.system}: ${producer.stderr.slice(-500)}`);
-  };
+  });
 
   let consumedBytes = 0;
   const catchUp = async (): Promise<void> => {
@@ -85,7 +77,7 @@ export async function measure(plan: Plan, program: string, owner: AsyncDisposabl
   let backupLagSeconds = 0;
   const watch = async (): Promise<void> => {
     while (isProducing) {
-      await Promise.race([setTimeout(watchEveryMs), producer.ended]);
+      await Promise.race([setTimeout(watchEveryMs), produced]);
       const { stdout } = await runProgram('du', ['-sk', directory]);
       peakDiskBytes = Math.max(peakDiskBytes, Number.parseInt(stdout.toString(), 10) * 1024);
       const { bavail, bsize } = await statfs(directory);
@@ -96,8 +88,7 @@ export async function measure(plan: Plan, program: string, owner: AsyncDisposabl
     }
   };
 
-  await Promise.all([produce(), catchUp(), watch()]);
-  const seconds = producer.lines.map((line): Second => JSON.parse(line));
+  const [seconds] = await Promise.all([produced, catchUp(), watch()]);
   const megabytes = async (metric: string): Promise<number> =>
     (await readMetric(cluster, metric)).reduce((sum, bytes) => sum + bytes) / 1e6;
   const work = {

@@ -1,6 +1,7 @@
 import { median } from '../statistics.ts';
 import { formatNumber, printTable } from '../table.ts';
-import type { Result, Second } from './measure.ts';
+import type { Result } from './measure.ts';
+import type { Second } from './producer.ts';
 
 function describe({ system, flush, hasBackup, rate }: Result): string {
   const name = `${system === 'kafka' ? 'Apache Kafka' : 'StreamBus'} ${hasBackup ? 'with' : 'without'} a backup`;

@@ -22,7 +22,10 @@ export interface ApacheKafkaOptions {
 export interface ApacheKafka extends AsyncDisposable {
   /** host:port of all, with commas between. */
   readonly bootstrap: string;
+  /** A restart updates this array. */
   readonly pids: readonly number[];
+  /** Stops a broker with SIGTERM and starts its process again, without waiting until it is ready. Ids begin at 1. */
+  restart(id: number): Promise<void>;
 }
 
 const clusterId = 'AAAAAAAAAAAAAAAAAAAAAQ';
@@ -38,9 +41,13 @@ export async function startApacheKafka(options: ApacheKafkaOptions): Promise<Apa
   const voters = brokers.map(({ id, controllerPort }) => `${id}@127.0.0.1:${controllerPort}`).join(',');
   const replicas = Math.min(count, 3);
   await using processes = new AsyncDisposableStack();
+  const quiet = '-Dlog4j2.level=ERROR';
+  const fileOf = (id: number): string => `${directory}/kafka-${id}.properties`;
+  const launch = (id: number): LineProcess =>
+    startLineProcess('java', [...javaOptions, '-cp', classPath, quiet, 'kafka.Kafka', fileOf(id)]);
   const start = async ({ id, port, controllerPort }: (typeof brokers)[number]): Promise<LineProcess> => {
     const data = `${directory}/kafka-${id}`;
-    const file = `${data}.properties`;
+    const file = fileOf(id);
     const listeners = listener === undefined ? [] : [typeof listener === 'string' ? listener : listener(id)];
     const properties = {
       'process.roles': 'broker,controller',
@@ -59,7 +66,6 @@ export async function startApacheKafka(options: ApacheKafkaOptions): Promise<Apa
     const lines = Object.entries(properties).map(([name, value]) => `${name}=${value}\n`);
     await mkdir(data, { recursive: true });
     await writeFile(file, lines.join(''));
-    const quiet = '-Dlog4j2.level=ERROR';
     await runOrThrow(
       'java',
       '-cp',
@@ -68,15 +74,23 @@ export async function startApacheKafka(options: ApacheKafkaOptions): Promise<Apa
       'kafka.tools.StorageTool',
       ...['format', '-t', clusterId, '-c', file],
     );
-    return processes.use(startLineProcess('java', [...javaOptions, '-cp', classPath, quiet, 'kafka.Kafka', file]));
+    return processes.use(launch(id));
   };
   const running = await Promise.all(brokers.map(start));
   const addresses = brokers.map(({ port }) => `127.0.0.1:${port}`);
   await whenTogether(addresses);
   const owned = processes.move();
+  const pids = running.map(({ pid }) => pid);
   return {
     bootstrap: addresses.join(','),
-    pids: running.map(({ pid }) => pid),
+    pids,
+    async restart(id) {
+      await running[id - 1]?.kill('SIGTERM');
+      if (owned.disposed) return;
+      const broker = owned.use(launch(id));
+      running[id - 1] = broker;
+      pids[id - 1] = broker.pid;
+    },
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
 }
