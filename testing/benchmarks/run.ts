@@ -10,6 +10,7 @@ const benchmarks: Readonly<Record<string, () => Promise<unknown>>> = {
   'consumer-groups': () => import('./consumer-groups/bench.ts'),
   disruptions: () => import('./disruptions/bench.ts'),
   failover: () => import('./failover/bench.ts'),
+  figures: () => import('./figures/bench.ts'),
   'kafka-tools': () => import('./kafka-tools/bench.ts'),
   mirror: () => import('./mirror/bench.ts'),
   neighbors: () => import('./neighbors/bench.ts'),

@@ -9,6 +9,7 @@
  *   librdkafka-bench consume BOOTSTRAP TOPIC RECORDS DURATION_MS        from the beginning, until RECORDS were read
  *   librdkafka-bench reread  BOOTSTRAP TOPIC RECORDS DURATION_MS        the same, after an unmeasured pass of at most half that time
  *   librdkafka-bench tail    BOOTSTRAP TOPIC RECORDS DURATION_MS        from the end, until RECORDS were read
+ *   librdkafka-bench version                                            prints the version of librdkafka
  *
  * A number of partitions may follow: records go to each of them in turn, and come from all of them. Default: 1. For `paced`, `through` and `sustain`
  * the records per second may follow it.
@@ -349,6 +350,7 @@ static rd_kafka_t *open_consumer(const char *bootstrap) {
 }
 
 int main(int count, char **arguments) {
+  if (count == 2 && strcmp(arguments[1], "version") == 0) return puts(rd_kafka_version_str()) < 0;
   if (count < 6 || count > 8)
     die(arguments[0], "MODE BOOTSTRAP TOPIC NUMBER DURATION_MS [PARTITIONS [RECORDS_PER_SECOND]]");
   if (count > 6) partitions = atoi(arguments[6]);

@@ -28,7 +28,7 @@ import {
   waitUntilHealthy,
 } from '../src/sick-broker/measure.ts';
 import { type System, systems } from '../src/sick-broker/plan.ts';
-import { buildNats } from '../src/small-requests/nats-servers.ts';
+import { findNats } from '../src/small-requests/nats-servers.ts';
 
 /** What clients notice while one of three brokers is down, slow, silent or cut off. */
 const { values } = parseArgs({
@@ -69,7 +69,8 @@ if (noNamespaces !== undefined) throw new Error(noNamespaces);
 const interruption = new AbortController();
 for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => interruption.abort());
 await using tools = await makeTemporaryDirectory();
-const natsBinary = chosenSystems.includes('nats') ? await findNats() : '';
+const natsBinary = chosenSystems.includes('nats') ? await findNats(tools.path) : '';
+if (natsBinary !== '') console.log((await runOrThrow(natsBinary, '--version')).trim());
 // The first run downloads and compiles clients, which must not happen beside a cluster.
 for (const name of names) if (chosenSystems.some((system) => canUse(system, name))) await commandOf(name);
 
@@ -130,15 +131,4 @@ async function startBench(
   await waitUntilHealthy(bench);
   for (const demotion of listDemotions(cluster, startedMs)) console.log(`\ndemoted during the warm-up: ${demotion}`);
   return bench;
-}
-
-async function findNats(): Promise<string> {
-  const isInstalled = await runOrThrow('nats-server', '--version').then(
-    () => true,
-    () => false,
-  );
-  const built = isInstalled ? { binary: 'nats-server' } : await buildNats(tools.path);
-  if ('skipped' in built) throw new Error(built.skipped);
-  console.log((await runOrThrow(built.binary, '--version')).trim());
-  return built.binary;
 }

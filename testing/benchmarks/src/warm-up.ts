@@ -8,6 +8,9 @@ export interface WarmUpLimits {
 /** While V8 or a JVM compiles, the rate can stay flat for 20 seconds at a third of its final value. */
 export const coldLimits: WarmUpLimits = { minSeconds: 30, maxSeconds: 60 };
 
+/** For native servers, for the small hot path of a client, and for another load on a system that is warm. */
+export const shortLimits: WarmUpLimits = { minSeconds: 4, maxSeconds: 12 };
+
 export interface WarmUp {
   /** The rate of each window. */
   readonly rates: readonly number[];

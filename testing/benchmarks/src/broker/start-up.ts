@@ -97,7 +97,8 @@ interface OneStart {
   readonly bareMs: number;
 }
 
-async function startOnce(dataDir?: string, newTopic?: string): Promise<OneStart> {
+/** Times the start of Node with an empty server, and then that of a broker. */
+export async function startOnce(dataDir?: string, newTopic?: string): Promise<OneStart> {
   const spawnedMs = performance.now();
   const bareMs = await withBareServer(() => performance.now() - spawnedMs);
   await using directory = dataDir === undefined ? await makeTemporaryDirectory() : undefined;

@@ -1,6 +1,6 @@
 import { Queue, Worker } from 'bullmq';
 import { type RedisSync, startRedis } from '../redis.ts';
-import type { Contender, JobData } from './contender.ts';
+import { type Contender, type JobData, printUnexpected } from './contender.ts';
 
 /** BullMQ starts jobs without a priority first, and handles them faster than the others. */
 const priorities = { high: 0, normal: 1, low: 2 } as const;
@@ -24,6 +24,7 @@ export async function startBullMq(directory: string, sync: RedisSync): Promise<C
         async work(concurrency, handler) {
           const worker = new Worker<JobData>(name, (job) => handler(job.data), { connection, concurrency });
           worker.on('error', (error) => console.error(error));
+          worker.on('failed', (_job, error) => printUnexpected(error));
           await worker.waitUntilReady();
           return () => worker.close();
         },

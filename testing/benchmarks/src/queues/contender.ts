@@ -31,3 +31,8 @@ export interface JobQueue extends WorkQueue {
   /** Reads the counts of all states. @returns the number of delayed jobs */
   countDelayed(): Promise<number>;
 }
+
+/** Listens to a worker's failures. Those of the retry load are intended. */
+export function printUnexpected(error: unknown): void {
+  if (!String(error).includes('the first attempt fails')) console.error(error);
+}

@@ -1,6 +1,7 @@
-import { type Cluster, connect as connectCurrent } from '@streambus/client';
+import type { Cluster } from '@streambus/client';
 import { startBrokerProcess } from '@streambus-testing/harness';
-import type { Contender, JobData } from './contender.ts';
+import { connect as connectCurrent } from '../clients/streambus-package.ts';
+import { type Contender, type JobData, printUnexpected } from './contender.ts';
 
 /** Longer than any run. */
 export const keepMs = 3_600_000;
@@ -36,13 +37,10 @@ export async function startStreamBus(directory: string, baseline?: Baseline): Pr
       const cluster = connect();
       const backoff = { initialMs: retrySeconds * 1000, maxMs: retrySeconds * 1000 };
       const queue = cluster.queue<JobData>(name, { attempts: 2, backoff, ...(keepsResults && { keepMs }) });
-      const onError = (error: unknown): void => {
-        if (!String(error).includes('the first attempt fails')) console.error(error);
-      };
       return {
         add: (data, options) => queue.add(data, options),
         async work(concurrency, handler) {
-          const worker = queue.work({ concurrency, onError }, (job) => handler(job.data));
+          const worker = queue.work({ concurrency, onError: printUnexpected }, (job) => handler(job.data));
           return () => worker.close();
         },
         cancel: async (id) => (await queue.cancel(id)) === 'cancelled',

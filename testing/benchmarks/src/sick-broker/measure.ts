@@ -56,18 +56,26 @@ export interface Incident {
   readonly awaitsReturn: boolean;
 }
 
+/** What one client saw. A delay is infinite if a record has not arrived. */
+export interface ClientDelays {
+  readonly name: Client['name'];
+  readonly longestMs: number;
+  /** Of the second half of the incident. */
+  readonly settledP99Ms: number;
+}
+
 export async function measureIncident(
   bench: Bench,
   { name, victim, durationMs, awaitsReturn }: Incident,
-): Promise<void> {
+): Promise<ClientDelays[]> {
   const { cluster, clients, signal } = bench;
   const target = await chooseTarget(cluster, victim);
   const title = `${cluster.system}, ${name}, broker ${target.victim.id} (${victim})`;
   const window = beginWindow(cluster);
   const heal = await incidents[name](target);
   const measured = await sleep(durationMs, undefined, { signal }).then(window.end).finally(heal);
-  await report(bench, title, measured);
-  if (!awaitsReturn) return;
+  const delays = await report(bench, title, measured);
+  if (!awaitsReturn) return delays;
   if (cluster.system === 'streambus') await endDemotions(bench);
   await waitUntilHealthy(bench);
   const returnedMs = Date.now();
@@ -78,6 +86,7 @@ export async function measureIncident(
   console.log(
     `healthy ${Math.round((returnedMs - measured.endedMs) / 1000)} s later; longest ms until then: ${longest.join(', ')}`,
   );
+  return delays;
 }
 
 /** A demotion lasts twice as long as the one before, so a series of incidents would take hours. */
@@ -137,26 +146,29 @@ async function waitForArrivals({ clients, signal }: Bench, fromMs: number, toMs:
   while (clients.some(isMissing) && Date.now() < toMs + arrivalTimeoutMs) await sleep(100, undefined, { signal });
 }
 
-async function report(bench: Bench, title: string, { beganMs, endedMs, cpuTimesMs }: Window): Promise<void> {
+async function report(bench: Bench, title: string, { beganMs, endedMs, cpuTimesMs }: Window): Promise<ClientDelays[]> {
   // The fault also hits the records that are on their way when it begins.
   const fromMs = beganMs - 100;
   await waitForArrivals(bench, fromMs, endedMs);
-  const rows = bench.clients.map(({ name, delays }) => {
+  const results = bench.clients.map(({ name, delays }) => {
     const all = delays.between(fromMs, endedMs);
     const settled = delays.between((beganMs + endedMs) / 2, endedMs);
     const latePercent = (100 * all.filter((ms) => ms > 100).length) / all.length;
     const missing = all.filter((ms) => ms === Infinity).length;
     const failures = delays.takeFailures();
     const failed = `${failures.length} ${failures[0] ?? ''}`;
-    return [name, quantile(all, 1), latePercent, quantile(settled, 0.5), quantile(settled, 0.99), `${missing}`, failed];
+    const [longestMs, settledP99Ms] = [quantile(all, 1), quantile(settled, 0.99)];
+    const row = [name, longestMs, latePercent, quantile(settled, 0.5), settledP99Ms, `${missing}`, failed];
+    return { name, longestMs, settledP99Ms, row };
   });
   printTable(
     title,
     ['client', 'longest ms', '% over 100 ms', 'settled p50', 'settled p99', 'missing', 'failed sends'],
-    rows,
+    results.map(({ row }) => row),
   );
   const cpuTimes = cpuTimesMs.map((ms) => (Number.isNaN(ms) ? '-' : ms)).join(', ');
   console.log(`CPU ms of the brokers in ${Math.round((endedMs - beganMs) / 1000)} s: ${cpuTimes}`);
-  if (bench.cluster.system !== 'streambus') return;
-  console.log(`demotions: ${listDemotions(bench.cluster, beganMs).join('; ') || 'none'}`);
+  if (bench.cluster.system === 'streambus')
+    console.log(`demotions: ${listDemotions(bench.cluster, beganMs).join('; ') || 'none'}`);
+  return results;
 }

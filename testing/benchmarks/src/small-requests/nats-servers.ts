@@ -19,6 +19,18 @@ export async function buildNats(directory: string): Promise<{ binary: string } |
   return { skipped: `go install ${serverModule} ended with ${code}: ${stderr.trim()}` };
 }
 
+/** Returns the server in `PATH`, or else builds one into `directory`. */
+export async function findNats(directory: string): Promise<string> {
+  // `hasProgram` passes `-V`, with which this server starts.
+  const isInstalled = await runProgram('nats-server', ['--version']).then(
+    () => true,
+    () => false,
+  );
+  const built = isInstalled ? { binary: 'nats-server' } : await buildNats(directory);
+  if ('skipped' in built) throw new Error(built.skipped);
+  return built.binary;
+}
+
 /** Starts three servers that sync every write. They may not be listening yet when this resolves. */
 export async function startNatsServers(binary: string, directory: string): Promise<NatsServers> {
   const servers: { readonly name: string; readonly client: string; readonly peer: string }[] = [];

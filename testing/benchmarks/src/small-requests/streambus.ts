@@ -1,5 +1,5 @@
-import { connect } from '@streambus/client';
 import { startBrokerProcesses } from '@streambus-testing/harness';
+import { connect } from '../clients/streambus-package.ts';
 import { createMeasuredTopic, deleteMeasuredTopic } from '../cluster/contender.ts';
 import type { ReplicatedSystem } from './replicated-system.ts';
 

@@ -27,10 +27,11 @@ export interface DisruptedRound {
   readonly events: readonly { readonly second: number; readonly text: string }[];
 }
 
-/** Unmeasured load before a disruption, in which the connections and a resumed cluster recover. */
+/** Unmeasured load before a disruption, in which the producer's batches reach their usual size. */
 const leadSeconds = 2;
 /** The last broker has only just begun to lead when a rolling restart ends. */
 const tailSeconds = { 'catch-up': 0, restart: 3 };
+const resumeMs = 1500;
 const maxRoundMs = 900_000;
 const maxCatchUpMs = 120_000;
 
@@ -61,7 +62,7 @@ export async function measureDisruption(
   disruption: Disruption,
   rate: number,
 ): Promise<DisruptedRound> {
-  await untilBalanced(cluster);
+  await untilResumed(cluster);
   await using producer = await startProducer(program, cluster, rate, maxRoundMs);
   await sleep(leadSeconds * 1000);
   const startMs = performance.now();
@@ -97,6 +98,12 @@ async function catchUp(program: string, cluster: TlsCluster): Promise<number> {
   const { bytes } = await createLoad(program).consume('consume', task, Number.MAX_SAFE_INTEGER);
   if (performance.now() - startMs >= maxCatchUpMs) throw new Error(`the consumer of ${cluster.name} did not catch up`);
   return bytes;
+}
+
+/** After a suspension, a cluster's overdue timers fire, and it may elect other leaders. */
+export async function untilResumed(cluster: TlsCluster): Promise<void> {
+  await sleep(resumeMs);
+  await untilBalanced(cluster);
 }
 
 /** Resolves when every broker reports that all replicas are in sync, and that the preferred ones lead. */

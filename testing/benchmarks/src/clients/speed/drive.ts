@@ -1,5 +1,7 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { Latencies } from '../../statistics.ts';
 import { type DrivenClient, openClient } from '../driven-client.ts';
+import { beginWindow, produce, readOnce } from './loads.ts';
 
 /**
  * node drive.ts CLIENT MODE BOOTSTRAP TOPIC NUMBER DURATION_MS
@@ -12,15 +14,12 @@ import { type DrivenClient, openClient } from '../driven-client.ts';
  */
 const [name = '', mode = '', bootstrap = '', topic = '', number = '', duration = ''] = process.argv.slice(2);
 const durationMs = Number(duration);
-/** Records that have no response at a time: 20,000, as with librdkafka. */
-const perCall = 1000;
-const callsUnderWay = 20;
 const recordsPerSecond = 1000;
 /** V8 discards optimized code when the first consumer closes and the second starts, so one pass is not enough. */
 const warmUpPasses = 3;
 
 const modes: Readonly<Record<string, (client: DrivenClient, number: number) => Promise<object>>> = {
-  produce,
+  produce: (client, recordBytes) => produce(client, recordBytes, durationMs / 2, durationMs),
   through,
   consume,
 };
@@ -28,27 +27,6 @@ const run = modes[mode];
 if (run === undefined) throw new Error(`there is no mode ${mode}`);
 const result = await run(await openClient(name, bootstrap.split(','), topic), Number(number));
 process.stdout.write(`${JSON.stringify(result)}\n`, () => process.exit());
-
-async function produce(client: DrivenClient, recordBytes: number): Promise<object> {
-  const values = Array.from({ length: perCall }, () => Buffer.alloc(recordBytes, 'x'));
-  let records = 0;
-  let isOver = false;
-  const send = async (): Promise<void> => {
-    while (!isOver) {
-      await client.send(values);
-      records += perCall;
-    }
-  };
-  const sending = Promise.all(Array.from({ length: callsUnderWay }, send));
-  // V8 compiles meanwhile.
-  await Promise.race([sending, wait(durationMs / 2)]);
-  const end = beginWindow(() => records);
-  await Promise.race([sending, wait(durationMs)]);
-  const figures = end();
-  isOver = true;
-  await sending;
-  return figures;
-}
 
 /** Each record has the time of its sending in its first bytes. */
 async function through(client: DrivenClient, recordBytes: number): Promise<object> {
@@ -88,38 +66,4 @@ async function consume(client: DrivenClient, records: number): Promise<object> {
   for (let pass = 0; pass < warmUpPasses; pass++)
     await readOnce(client, Math.ceil(records / 2), durationMs / 2 / warmUpPasses);
   return await readOnce(client, records, durationMs);
-}
-
-/** Measures from the first record to the last one, so that neither joining the group nor prefetching before it counts. */
-async function readOnce(client: DrivenClient, records: number, limitMs: number): Promise<object> {
-  const result = Promise.withResolvers<object>();
-  let count = 0;
-  let end = (): void => {};
-  const stop = await client.read(() => {
-    if (++count === 1) {
-      const endWindow = beginWindow(() => count);
-      end = () => result.resolve(endWindow());
-      setTimeout(end, limitMs);
-    } else if (count === records) end();
-  }, result.reject);
-  return await result.promise.finally(stop);
-}
-
-/** Counts until the returned function is called. */
-function beginWindow(count: () => number): () => object {
-  const beganMs = performance.now();
-  const before = count();
-  const usage = process.cpuUsage();
-  return () => {
-    const { user, system } = process.cpuUsage(usage);
-    return {
-      records: count() - before,
-      elapsedMs: performance.now() - beganMs,
-      processorMs: (user + system) / 1000,
-    };
-  };
-}
-
-function wait(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

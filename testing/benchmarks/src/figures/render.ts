@@ -1,0 +1,61 @@
+import { median } from '../statistics.ts';
+import { findComparison, type Results } from './results.ts';
+import { type Row, rates, type Table } from './tables.ts';
+
+const twoDigits = new Intl.NumberFormat('en', { minimumSignificantDigits: 2, maximumSignificantDigits: 2 });
+
+/** The median with two significant digits, and the range if there are several rounds. */
+export function formatRounds(values: readonly number[]): string {
+  if (values.length === 0) return 'not measured';
+  const [middle, lowest, highest] = [median(values), Math.min(...values), Math.max(...values)].map((value) =>
+    twoDigits.format(value),
+  );
+  return values.length === 1 ? `${middle}` : `${middle} (${lowest}–${highest})`;
+}
+
+function readRow(results: Results, { comparison, figure, peer }: Row, table?: Table) {
+  const valuesOf = (system = ''): number[] =>
+    (findComparison(results, comparison)[system] ?? []).map(({ [figure]: value }) => {
+      if (typeof value !== 'number') throw new Error(`a round of ${system} in ${comparison} has no ${figure}`);
+      return value;
+    });
+  const ours = valuesOf('streambus');
+  const theirs = valuesOf(peer ?? table?.peer?.system);
+  const ratios = theirs.map((value, round) => (ours[round] ?? Number.NaN) / value);
+  return { ours, theirs, ratios };
+}
+
+export function renderTable(results: Results, table: Table): string {
+  const headings = ['', 'StreamBus', ...(table.peer === undefined ? [] : [table.peer.heading, 'ratio']), 'rounds'];
+  const rows = table.rows.map((row) => {
+    const { ours, theirs, ratios } = readRow(results, row, table);
+    const columns = table.peer === undefined ? [ours] : [ours, theirs, ratios];
+    return [row.label, ...columns.map(formatRounds), `${ours.length}`];
+  });
+  return formatTable(headings, rows);
+}
+
+/** Lists every row whose median ratio favors the peer. */
+export function renderSlower(results: Results, tables: readonly Table[]): string {
+  const lines = tables.flatMap((table) =>
+    table.rows.flatMap((row) => {
+      const { ratios } = readRow(results, row, table);
+      const isRate = rates.has(row.figure);
+      if (!(isRate ? median(ratios) < 1 : median(ratios) > 1)) return [];
+      const withoutUnit = row.label.replace(/, [^,]+$/, '');
+      return `- **${table.title}**, ${withoutUnit}: ${formatRounds(ratios)} times ${isRate ? 'the rate' : 'as long'}.`;
+    }),
+  );
+  return lines.join('\n') || 'No median above favors the other system.';
+}
+
+/** Pads a Markdown table as the formatter does. All columns but the first are aligned to the right. */
+function formatTable(headings: readonly string[], rows: readonly (readonly string[])[]): string {
+  const widths = headings.map((heading, column) =>
+    Math.max(heading.length, ...rows.map((row) => row[column]?.length ?? 0)),
+  );
+  const rule = widths.map((width, column) => (column === 0 ? '' : ':').padStart(width, '-'));
+  const pad = (cell: string, column: number): string =>
+    column === 0 ? cell.padEnd(widths[column] ?? 0) : cell.padStart(widths[column] ?? 0);
+  return [headings, rule, ...rows].map((cells) => `| ${cells.map(pad).join(' | ')} |`).join('\n');
+}

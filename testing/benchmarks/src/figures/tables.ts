@@ -1,0 +1,138 @@
+/** Which figures of the result file the documentation shows, and what it calls them. */
+export interface Row {
+  readonly label: string;
+  readonly comparison: string;
+  readonly figure: string;
+  /** The system in the result file that StreamBus is compared with, if it is not the table's. */
+  readonly peer?: string;
+}
+
+export interface Table {
+  readonly title: string;
+  /** Without a peer, a table has no ratios. */
+  readonly peer?: { readonly system: string; readonly heading: string };
+  readonly rows: readonly Row[];
+}
+
+/** Higher is better for these figures, and lower for all others. */
+export const rates: ReadonlySet<string> = new Set(['perSecond', 'produced', 'consumed']);
+
+function row(label: string, comparison: string, figure = 'perSecond', peer?: string): Row {
+  return { label, comparison, figure, ...(peer !== undefined && { peer }) };
+}
+
+const kafka = { system: 'kafka', heading: 'Apache Kafka' };
+const faults = { crash: 'crash', 'disk-steady': 'slow disk', starved: 'starved process', silent: 'silent machine' };
+const otherClients = { kafkajs: 'kafkajs', platformatic: '@platformatic/kafka', librdkafka: 'librdkafka' };
+
+export const tables = {
+  'kafka-defaults': {
+    title: 'Kafka with defaults',
+    peer: kafka,
+    rows: [
+      row('produce, records/s', 'tools-default', 'produced'),
+      row('consume, records/s', 'tools-default', 'consumed'),
+      row('mean end-to-end latency, ms', 'tools-default', 'endToEndMs'),
+    ],
+  },
+  'kafka-synced': {
+    title: 'Kafka with equal durability',
+    peer: kafka,
+    rows: [
+      row("one broker, Kafka's producer test, records/s", 'tools-synced', 'produced'),
+      row('three brokers, librdkafka, records/s', 'maximum'),
+    ],
+  },
+  sustained: {
+    title: 'Sustained load',
+    peer: kafka,
+    rows: [
+      row('catch-up: p99 of the worst second, ms', 'catch-up', 'worstP99Ms'),
+      row('catch-up: duration, s', 'catch-up', 'durationSeconds'),
+      row('rolling restart: p99 of the worst second, ms', 'restart', 'worstP99Ms'),
+      row('rolling restart: duration, s', 'restart', 'durationSeconds'),
+    ],
+  },
+  'sick-broker': {
+    title: 'A sick broker',
+    peer: kafka,
+    rows: [
+      ...Object.entries(faults).map(([name, label]) =>
+        row(`${label}: longest delay, ms`, `${name}-librdkafka`, 'longestMs'),
+      ),
+      row('silent machine, `@streambus/client`: longest delay, ms', 'silent-client', 'longestMs'),
+    ],
+  },
+  nats: {
+    title: 'NATS JetStream',
+    peer: { system: 'nats', heading: 'NATS' },
+    rows: [
+      row('1 partition and 1 stream, records/s', 'callers-1'),
+      ...[12, 100].map((count) => row(`${count} partitions and ${count} streams, records/s`, `callers-${count}`)),
+      ...[12, 100].map((count) =>
+        row(`${count} partitions and 1 stream, records/s`, `callers-${count}`, 'perSecond', 'one-stream'),
+      ),
+      row('lone caller: median latency, ms', 'lone-caller', 'p50Ms'),
+      row('lone caller: p99 latency, ms', 'lone-caller', 'p99Ms'),
+    ],
+  },
+  jobs: {
+    title: 'Job queues',
+    peer: { system: 'bullmq', heading: 'BullMQ' },
+    rows: [
+      row('plain, jobs/s', 'jobs-plain'),
+      row('with a retry, jobs/s', 'jobs-retry'),
+      row('median latency, ms', 'jobs-latency', 'p50Ms'),
+      row('p99 latency, ms', 'jobs-latency', 'p99Ms'),
+    ],
+  },
+  client: {
+    title: 'The client',
+    peer: { system: 'librdkafka', heading: 'other client' },
+    rows: ['produce', 'consume'].flatMap((mode) =>
+      Object.entries(otherClients).map(([peer, name]) =>
+        row(`${mode} beside ${name}, records/s`, `client-${mode}`, 'perSecond', peer),
+      ),
+    ),
+  },
+  store: {
+    title: 'The store',
+    peer: { system: 'etcd', heading: 'etcd' },
+    rows: [
+      row('1 caller per node, transactions/s', 'store-1'),
+      row('16 callers per node, transactions/s', 'store-16'),
+      row('from a write to its watcher, median, ms', 'store-watch', 'p50Ms'),
+    ],
+  },
+  transport: {
+    title: 'The transport',
+    peer: { system: 'grpc', heading: 'gRPC-js' },
+    rows: [
+      row('64 B, one at a time, requests/s', 'requests'),
+      row('64 B, one way, messages/s', 'small-messages'),
+      row('64 KiB, one way, messages/s', 'large-messages'),
+    ],
+  },
+  start: {
+    title: 'Start and scale',
+    rows: [
+      row('until a new broker is ready, ms', 'start', 'readyMs'),
+      row('`startBroker()`, the first in a process, ms', 'start', 'firstMs'),
+      row('`startBroker()`, each later one, ms', 'start', 'laterMs'),
+      row('idle: resident memory, MiB', 'idle', 'residentMiB'),
+      ...[1000, 10_000].flatMap((count) => [
+        row(`${count.toLocaleString('en')} partitions: resident memory, MiB`, `partitions-${count}`, 'residentMiB'),
+        row(
+          `${count.toLocaleString('en')} partitions: first record after SIGKILL, ms`,
+          `partitions-${count}`,
+          'firstRecordMs',
+        ),
+      ]),
+    ],
+  },
+  'new-brokers': {
+    title: 'New brokers',
+    peer: { system: 'warm', heading: 'when warm' },
+    rows: [row('seconds 3 to 7 beside the warm rate, records/s', 'new-brokers')],
+  },
+} satisfies Record<string, Table>;
