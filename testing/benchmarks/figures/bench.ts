@@ -6,7 +6,7 @@ import { runProgram } from '@streambus-testing/harness';
 import { type PartName, partNames } from '../src/figures/parts.ts';
 import { renderTable } from '../src/figures/render.ts';
 import { publishedFile, type Results, readResults, writeResults } from '../src/figures/results.ts';
-import { runPart } from '../src/figures/run-part.ts';
+import { bundleClient, runPart } from '../src/figures/run-part.ts';
 import { tables } from '../src/figures/tables.ts';
 import { becomesIdle, describeMachine } from '../src/machine.ts';
 import { OptionError, readParts } from '../src/options.ts';
@@ -27,6 +27,7 @@ const initial = openResults();
 const pending = readParts('only', values.only, partNames).filter(
   (name) => !(values.resume && initial.parts[name]?.isComplete),
 );
+if (pending.length > 0) await bundleClient(values.quick);
 
 const interruption = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interruption.abort());

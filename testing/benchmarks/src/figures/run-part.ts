@@ -1,12 +1,19 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { runOrThrow } from '@streambus-testing/harness';
 import { type PartName, parts } from './parts.ts';
 
 const program = fileURLToPath(new URL('./part-program.ts', import.meta.url));
-/** The peers' clients run from their packages too. */
-const clientBundle = fileURLToPath(new URL('../../../../packages/client/dist/bundle/index.cjs', import.meta.url));
+const clientDirectory = fileURLToPath(new URL('../../../../packages/client', import.meta.url));
+const clientBundle = `${clientDirectory}/dist/bundle/index.cjs`;
 const cleanUpTimeoutMs = 30_000;
+
+/** The parts use the client's bundle, because the peers' clients run from their packages too. */
+export async function bundleClient(isQuick: boolean): Promise<void> {
+  if (!isQuick || !existsSync(clientBundle)) await runOrThrow(process.execPath, `${clientDirectory}/scripts/bundle.ts`);
+}
 
 /**
  * Runs a part in a process group of its own, so that neither its heap nor a server that it leaves behind affects the
