@@ -3,21 +3,20 @@ import { parseArgs } from 'node:util';
 import { buildRelease, checkoutRelease, lastRelease, ownBinary, releases } from '@streambus-testing/harness';
 import { printMachine } from '../src/machine.ts';
 import { OptionError, readInteger, readNumber, readParts } from '../src/options.ts';
+import { pinToOneCore } from '../src/release/conditions.ts';
 import { type LoadName, loads } from '../src/release/loads.ts';
 import { measureAttempt, type Plan, type Round, type Version } from '../src/release/measure.ts';
-import { type Assessment, assess, limit } from '../src/release/verdict.ts';
+import { decide, listFailures, ratioOfAttempt, type Verdict } from '../src/release/verdict.ts';
 import { median } from '../src/statistics.ts';
-import { formatNumber, printTable } from '../src/table.ts';
+import { printTable } from '../src/table.ts';
 
-/** The CPU time per record, job and Raft proposal of this checkout and of a release. Exits with 1 if a cell is worse. */
+/** The CPU time per record, job and Raft proposal of this checkout and of a release. Exits with 1 unless all cells pass. */
 const { values } = parseArgs({
   options: {
     against: { type: 'string', default: lastRelease },
     only: { type: 'string' },
     plant: { type: 'string' },
-    rounds: { type: 'string', default: '8' },
-    'window-ms': { type: 'string', default: '125' },
-    'warm-up-seconds': { type: 'string', default: '3' },
+    rounds: { type: 'string', default: '12' },
   },
 });
 const names = readParts('only', values.only, Object.keys(loads) as LoadName[]);
@@ -25,52 +24,43 @@ const plantedPercent = values.plant === undefined ? undefined : readNumber('plan
 const own = { sources: fileURLToPath(new URL('../../..', import.meta.url)), binary: ownBinary };
 const plan: Plan = {
   rounds: readInteger('rounds', values.rounds, 4, 1000),
-  windowMs: readNumber('window-ms', values['window-ms']),
-  warmUpMs: readNumber('warm-up-seconds', values['warm-up-seconds'], 0) * 1000,
   checkout: { ...own, nodeOptions: plant(plantedPercent) },
   // The baseline gets the timer of the slowdown too, so that only the planted share differs.
   baseline: { ...(await findBaseline(values.against)), nodeOptions: plant(plantedPercent && 0) },
 };
 
-interface Cell extends Assessment {
+interface Cell {
   readonly name: string;
-  readonly rounds: number;
+  /** The checkout's cost divided by the baseline's, in each attempt. */
+  readonly ratios: readonly number[];
+  readonly verdict: Verdict;
   readonly checkoutUs: number;
   readonly baselineUs: number;
 }
 
-await using stack = new AsyncDisposableStack();
-// Brokers must not outlive an interrupted run.
-for (const signal of ['SIGINT', 'SIGTERM'])
-  process.once(signal, () => void stack.disposeAsync().finally(() => process.exit(1)));
+// Brokers and their data, which takes memory, must not outlive an interrupted run.
+const interruption = new AbortController();
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => interruption.abort());
 printMachine();
+pinToOneCore();
 const cells: Cell[] = [];
 for (const load of names) cells.push(...(await compare(load)));
 printTable(
   `CPU time in µs${plantedPercent === undefined ? '' : `, with a planted slowdown of ${plantedPercent} %`}`,
-  ['cell', 'checkout', values.against, 'ratio', 'middle half', 'rounds', 'verdict'],
-  cells.map(({ name, checkoutUs, baselineUs, ratio, lowerQuartile, upperQuartile, rounds, verdict }) => {
-    const middleHalf = `${formatNumber(lowerQuartile)} to ${formatNumber(upperQuartile)}`;
-    return [name, checkoutUs, baselineUs, ratio, middleHalf, `${rounds}`, verdict];
-  }),
+  ['cell', 'checkout', values.against, 'ratio of each attempt', 'verdict'],
+  cells.map((cell) => [cell.name, cell.checkoutUs, cell.baselineUs, formatRatios(cell), cell.verdict]),
 );
-printMachine();
-for (const { name, ratio, verdict } of cells) {
-  const finding = `${name} takes ${formatNumber(ratio)} times the CPU time of ${values.against}; allowed: ${limit}`;
-  if (verdict === 'unclear') console.log(`UNCLEAR ${finding}. The rounds disagree: repeat it on a quieter machine.`);
-  if (verdict !== 'worse') continue;
-  console.log(`FAIL ${finding}`);
+for (const failure of listFailures(cells)) {
+  console.log(`FAIL ${failure}`);
   process.exitCode = 1;
 }
 
 async function compare(load: LoadName): Promise<Cell[]> {
   const attempts: Round[][] = [];
   for (;;) {
-    const rounds = await measureAttempt(load, plan, stack);
-    attempts.push(rounds);
-    for (const { name, ratio } of cellsOf(load, [rounds]))
-      console.log(`${name}, attempt ${attempts.length}: ${formatNumber(ratio)}`);
+    attempts.push(await measureAttempt(load, plan, interruption.signal));
     const pooled = cellsOf(load, attempts);
+    for (const cell of pooled) console.log(`${cell.name}: ${formatRatios(cell)}`);
     if (pooled.every(({ verdict }) => verdict !== 'repeat')) return pooled;
   }
 }
@@ -78,13 +68,20 @@ async function compare(load: LoadName): Promise<Cell[]> {
 function cellsOf(load: LoadName, attempts: readonly Round[][]): Cell[] {
   const { brokers, unit } = loads[load];
   const rounds = attempts.flat();
-  return (brokers === 0 ? (['client'] as const) : (['broker', 'client'] as const)).map((part) => ({
-    name: `${load}${brokers === 0 ? '' : `, ${part}`}, per ${unit}`,
-    rounds: rounds.length,
-    checkoutUs: median(rounds.map(({ checkout }) => checkout[part])),
-    baselineUs: median(rounds.map(({ baseline }) => baseline[part])),
-    ...assess(attempts.map((attempt) => attempt.map(({ checkout, baseline }) => checkout[part] / baseline[part]))),
-  }));
+  return (brokers === 0 ? (['client'] as const) : (['broker', 'client'] as const)).map((part) => {
+    const ratios = attempts.map((attempt) => attempt.map(({ checkout, baseline }) => checkout[part] / baseline[part]));
+    return {
+      name: `${load}${brokers === 0 ? '' : `, ${part}`}, per ${unit}`,
+      ratios: ratios.map(ratioOfAttempt),
+      verdict: decide(ratios),
+      checkoutUs: median(rounds.map(({ checkout }) => checkout[part])),
+      baselineUs: median(rounds.map(({ baseline }) => baseline[part])),
+    };
+  });
+}
+
+function formatRatios({ ratios }: Cell): string {
+  return ratios.map((ratio) => ratio.toFixed(2)).join(' ');
 }
 
 async function findBaseline(name: string): Promise<Omit<Version, 'nodeOptions'>> {

@@ -5,16 +5,18 @@ export interface Load {
   readonly brokers: 0 | 1 | 3;
   /** Of its topic, if it has one. */
   readonly partitions?: number;
-  /** Lengthens the warm-up where V8 has much code to compile. Default 1. */
-  readonly warmUpFactor?: number;
+  /** A step should take only milliseconds, because the machine's speed changes between longer ones. */
+  readonly unitsPerStep: number;
+  readonly stepsPerRound: number;
+  readonly warmUpRounds: number;
 }
 
 export const loads = {
-  produce: { unit: 'record', brokers: 1, partitions: 6 },
-  consume: { unit: 'record', brokers: 1, partitions: 6 },
-  replicate: { unit: 'record', brokers: 3, partitions: 12, warmUpFactor: 3 },
-  jobs: { unit: 'job', brokers: 1, warmUpFactor: 3 },
-  raft: { unit: 'proposal', brokers: 0 },
+  produce: { unit: 'record', brokers: 1, partitions: 6, unitsPerStep: 1000, stepsPerRound: 12, warmUpRounds: 6 },
+  consume: { unit: 'record', brokers: 1, partitions: 6, unitsPerStep: 10_000, stepsPerRound: 2, warmUpRounds: 4 },
+  replicate: { unit: 'record', brokers: 3, partitions: 12, unitsPerStep: 50, stepsPerRound: 8, warmUpRounds: 16 },
+  jobs: { unit: 'job', brokers: 1, unitsPerStep: 50, stepsPerRound: 15, warmUpRounds: 8 },
+  raft: { unit: 'proposal', brokers: 0, unitsPerStep: 100, stepsPerRound: 15, warmUpRounds: 4 },
 } as const satisfies Record<string, Load>;
 
 export type LoadName = keyof typeof loads;

@@ -1,10 +1,12 @@
+import { randomInt } from 'node:crypto';
+import { mkdtempDisposable } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { connect } from '@streambus/client';
-import { makeTemporaryDirectory, startRemote } from '@streambus-testing/harness';
+import { startBrokerProcesses, startRemote } from '@streambus-testing/harness';
 import { whenInSync } from '../broker/cluster-calls.ts';
 import { watchCpuTime } from '../broker/process-usage.ts';
-import { startStreamBus } from '../cluster/start.ts';
+import { brokerFlags, clientFlags, memoryDirectory } from './conditions.ts';
 import type { LoadCalls } from './load-program.ts';
 import { destination, type Load, type LoadName, loads } from './loads.ts';
 
@@ -22,8 +24,6 @@ export interface Plan {
   readonly checkout: Version;
   readonly baseline: Version;
   readonly rounds: number;
-  readonly windowMs: number;
-  readonly warmUpMs: number;
 }
 
 /** The CPU time for each unit of work, in µs. `client` is the process of the load. */
@@ -34,52 +34,47 @@ export interface Round {
   readonly baseline: Costs;
 }
 
-/** At a random moment, V8 may begin to allocate a producer's records in the old generation, which doubles their cost. */
-const steadyHeap = ['--no-allocation-site-pretenuring'];
-
 interface Side {
-  run(durationMs: number): Promise<void>;
-  /** Returns the costs since the last call, so work that a process defers beyond its window counts too. */
+  step(): Promise<void>;
+  /** Returns the costs since the last call, so work that a process defers beyond its step counts too. */
   takeCosts(): Costs;
 }
 
-/** Measures a load with new processes. `owner` stops them if the run is interrupted. */
-export async function measureAttempt(load: LoadName, plan: Plan, owner: AsyncDisposableStack): Promise<Round[]> {
-  await using stack = owner.use(new AsyncDisposableStack());
+/** Measures a load with new processes. */
+export async function measureAttempt(load: LoadName, plan: Plan, signal: AbortSignal): Promise<Round[]> {
+  await using stack = new AsyncDisposableStack();
   // Both start at once, so that neither gets the better part of the free memory.
-  const [checkout, baseline] = await Promise.all([
-    startSide(load, plan.checkout, stack),
-    startSide(load, plan.baseline, stack),
-  ]);
-  const { warmUpFactor = 1 }: Load = loads[load];
-  const warmUp = async (side: Side): Promise<void> => {
-    // V8 must also see the code that begins and ends a window.
-    const endMs = performance.now() + plan.warmUpMs * warmUpFactor;
-    while (performance.now() < endMs) await side.run(plan.windowMs);
-  };
-  await Promise.all([checkout, baseline].map(warmUp));
-  for (const side of [checkout, baseline]) side.takeCosts();
+  const starts = [startSide(load, plan.checkout, stack), startSide(load, plan.baseline, stack)] as const;
+  // If one side fails, the other must not add processes to a disposed stack.
+  await Promise.allSettled(starts);
+  const [checkout, baseline] = await Promise.all(starts);
+  // The sides alternate strictly: a side that ran twice in a row would find the CPU's caches warm.
+  const order = randomInt(2) === 0 ? [checkout, baseline] : [baseline, checkout];
+  const { warmUpRounds, stepsPerRound } = loads[load];
   const rounds: Round[] = [];
-  while (rounds.length < plan.rounds) {
-    // In the order ABBA, a steady drift of the machine's speed affects both sides alike.
-    const [outer, inner] = rounds.length % 2 === 0 ? [checkout, baseline] : [baseline, checkout];
-    for (const side of [outer, inner, inner, outer]) await side.run(plan.windowMs);
+  while (rounds.length < warmUpRounds + plan.rounds) {
+    signal.throwIfAborted();
+    for (let steps = 0; steps < stepsPerRound; steps++) for (const side of order) await side.step();
     rounds.push({ checkout: checkout.takeCosts(), baseline: baseline.takeCosts() });
   }
-  return rounds;
+  return rounds.slice(warmUpRounds);
 }
 
 async function startSide(load: LoadName, version: Version, stack: AsyncDisposableStack): Promise<Side> {
   const { bootstrap, pids } = await startBrokers(loads[load], version, stack);
   const entryOf = (name: string): string => join(version.sources, 'packages', name, 'src/index.ts');
-  const options = { flags: [...steadyHeap, ...version.nodeOptions], environment: { PACKED_CLIENT: entryOf('client') } };
+  const options = {
+    flags: [...clientFlags, ...version.nodeOptions],
+    environment: { PACKED_CLIENT: entryOf('client') },
+  };
   const client = stack.use(startRemote<LoadCalls>(new URL('load-program.ts', import.meta.url), load, options));
   await client.call('open', load, { bootstrap, raft: pathToFileURL(entryOf('raft')).href });
   let units = 0;
   const meters = { brokers: pids.map(watchCpuTime), client: watchCpuTime(client.pid) };
   return {
-    async run(durationMs) {
-      units += await client.call('run', durationMs);
+    async step() {
+      await client.call('step');
+      units += loads[load].unitsPerStep;
     },
     takeCosts() {
       const brokerMs = meters.brokers.reduce((sum, takeMs) => sum + takeMs(), 0);
@@ -92,16 +87,23 @@ async function startSide(load: LoadName, version: Version, stack: AsyncDisposabl
 
 async function startBrokers(
   { brokers: count, partitions }: Load,
-  { binary, nodeOptions }: Version,
+  version: Version,
   stack: AsyncDisposableStack,
 ): Promise<{ readonly bootstrap: string; readonly pids: readonly number[] }> {
   if (count === 0) return { bootstrap: '', pids: [] };
-  const dataDir = stack.use(await makeTemporaryDirectory()).path;
-  const settings = ['group.initial.rebalance.delay.ms=0'];
-  const brokers = await startStreamBus(stack, { dataDir, count, binary, settings, nodeOptions: () => nodeOptions });
-  if (partitions === undefined) return brokers;
-  await using cluster = connect(brokers.bootstrap);
-  await cluster.admin.createTopic(destination, { partitions, replicas: count });
-  await whenInSync(brokers.bootstrap.split(',')[0] ?? brokers.bootstrap, destination);
-  return brokers;
+  const brokers = stack.use(
+    await startBrokerProcesses({
+      dataDir: stack.use(await mkdtempDisposable(join(memoryDirectory, 'streambus-'))).path,
+      count,
+      binary: version.binary,
+      settings: ['group.initial.rebalance.delay.ms=0'],
+      nodeOptions: () => [...brokerFlags, ...version.nodeOptions],
+    }),
+  );
+  if (partitions !== undefined) {
+    await using cluster = connect(brokers.bootstrap);
+    await cluster.admin.createTopic(destination, { partitions, replicas: count });
+    await whenInSync(brokers.of(1).bootstrap, destination);
+  }
+  return { bootstrap: brokers.bootstrap, pids: brokers.ids.map((id) => brokers.of(id).pid) };
 }

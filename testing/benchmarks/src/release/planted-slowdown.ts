@@ -1,10 +1,10 @@
 import { isMainThread } from 'node:worker_threads';
 
-/* Preloaded as `planted-slowdown.ts?percent=15`, this blocks the event loop for that share of the process's other CPU time. */
+/* Preloaded as `planted-slowdown.ts?percent=15`, this spins for that share of the process's other CPU time. */
 
 const share = Number(new URL(import.meta.url).searchParams.get('percent')) / 100;
-/** Long blocks would also change how requests are batched. */
-const intervalMs = 2;
+/** Several times per round. A faster timer would add a cost of its own to both sides. */
+const intervalMs = 20;
 let wastedMs = 0;
 
 function readCpuTime(): { readonly processMs: number; readonly threadMs: number } {

@@ -1,44 +1,56 @@
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
-import { assess, type Verdict } from './verdict.ts';
+import { decide, listFailures, ratioOfAttempt, type Verdict } from './verdict.ts';
 
-const rounds = 8;
+const rounds = 12;
 const steady = (ratio: number): number[] => new Array<number>(rounds).fill(ratio);
-const alternating = (one: number, other: number): number[] => steady(one).fill(other, rounds / 2);
 
-describe('assess', () => {
-  it('reports the median and the quartiles of all rounds', () => {
-    expect(assess([[0.9, 0.5], [0.7], [0.6, 0.8]])).toEqual({
-      ratio: 0.7,
-      lowerQuartile: 0.6,
-      upperQuartile: 0.8,
-      verdict: 'passed',
-    });
+describe('ratioOfAttempt', () => {
+  it.each([9, 0.1])('ignores two disturbed rounds with a ratio of %d', (ratio) => {
+    expect(ratioOfAttempt(steady(1.15).fill(ratio, 4, 6))).toBeCloseTo(1.15);
   });
 
-  it.each<[string, number[][], Verdict]>([
-    ['one equal attempt', [steady(1)], 'repeat'],
-    ['two equal attempts', [1, 1].map(steady), 'passed'],
-    ['equal attempts with disturbed rounds', [steady(1), steady(1).fill(9, 0, 3)], 'passed'],
-    ['two attempts near the limit', [1.07, 1.07].map(steady), 'repeat'],
-    ['a low median with one slow attempt', [1, 1.2, 1].map(steady), 'repeat'],
-    ['two slow attempts', [2, 2].map(steady), 'repeat'],
-    ['three slow attempts', [1.11, 1.11, 1.11].map(steady), 'worse'],
-    ['three attempts that disagree', [1.2, 1.08, 1.2].map(steady), 'repeat'],
-    ['one slow attempt of five', [1.5, 1, 1, 1, 1].map(steady), 'passed'],
-    ['one fast attempt of five', [1.15, 0.9, 1.15, 1.15, 1.15].map(steady), 'worse'],
-    ['five attempts at the limit', [1.1, 1.1, 1.1, 1.1, 1.1].map(steady), 'passed'],
-    ['a high median of rounds that disagree', new Array(5).fill(alternating(0.7, 1.4)), 'unclear'],
-  ])('judges %s', (_name, attempts, verdict) => {
-    expect(assess(attempts).verdict).toBe(verdict);
+  it('counts a cost that only a third of the rounds have', () => {
+    expect(ratioOfAttempt(steady(1).fill(2, 0, 4))).toBeCloseTo(1.19);
+  });
+
+  it('favors neither side', () => {
+    expect(ratioOfAttempt([2, 0.5])).toBeCloseTo(1);
   });
 
   it.each([[[]], [[1, 1, Number.NaN]], [[1, 1, 0]], [[1, 1, Number.POSITIVE_INFINITY]]])(
     'refuses the rounds %o instead of passing them',
     (ratios: number[]) => {
-      expect(() => assess([ratios])).toThrow(/round/);
+      expect(() => ratioOfAttempt(ratios)).toThrow(/round/);
     },
   );
+});
+
+it.each<[number[], Verdict]>([
+  [[1], 'repeat'],
+  [[1.1, 1.1], 'passed'],
+  [[1, 1.2, 1], 'repeat'],
+  [[1.5, 1, 1, 1], 'passed'],
+  [[2, 2], 'repeat'],
+  [[1.11, 1.11, 1.11], 'worse'],
+  [[1.15, 0.9, 1.15, 1.15, 1.15], 'worse'],
+  [[1.2, 1.2, 1.2, 1], 'worse'],
+  [[1, 1.2, 1, 1.2, 1, 1.2, 1, 1.2, 1], 'unclear'],
+])('the attempts %j have the verdict %s', (attempts, verdict) => {
+  expect(decide(attempts.map(steady))).toBe(verdict);
+});
+
+it('a high mean of rounds that disagree is unclear', () => {
+  expect(decide(new Array(9).fill(steady(0.9).fill(2, rounds / 2)))).toBe('unclear');
+});
+
+it('an unclear cell fails the run, as a worse one does', () => {
+  const failures = listFailures([
+    { name: 'produce', verdict: 'passed' },
+    { name: 'jobs', verdict: 'unclear' },
+    { name: 'raft', verdict: 'worse' },
+  ]);
+  expect(failures).toEqual([expect.stringMatching(/^jobs: unclear/), expect.stringMatching(/^raft: takes more/)]);
 });
 
 describe('in 1,000 simulated runs, whose processes differ by up to 4 %', () => {
@@ -49,7 +61,7 @@ describe('in 1,000 simulated runs, whose processes differ by up to 4 %', () => {
     const run = (attempts: readonly number[][]): Verdict => {
       const ratio = (trueRatio * upTo(1.04)) / upTo(1.04);
       const all = [...attempts, steady(ratio).map((each) => (each * upTo(noise)) / upTo(noise))];
-      const { verdict } = assess(all);
+      const verdict = decide(all);
       return verdict === 'repeat' ? run(all) : verdict;
     };
     return Array.from({ length: 1000 }, () => run([])).filter((verdict) => verdict === 'worse').length;

@@ -1,56 +1,57 @@
 import assert from 'node:assert/strict';
-import { median, quantile } from '../statistics.ts';
 
 /** A cell may cost this many times what it costs in the baseline. */
 export const limit = 1.1;
-/** A cell that is this far below the limit passes before its last attempt. */
-const clearlyWithin = 1.05;
-/** The same code costs a few percent more in one process than in the next, so one attempt decides nothing. */
-const attemptsTo = { pass: 2, fail: 3, decide: 5 };
+/** By how many attempts one side of the limit must outnumber the other. */
+const leadTo = { pass: 2, fail: 3 };
+const maxAttempts = 9;
+/** The share of the rounds that is dropped at each end, since a stall of the machine hits only one side. */
+const trimmedShare = 1 / 6;
 /** Chance exceeds this many standard deviations once in a thousand times. */
 const significantDeviations = 3.1;
 
-/** `repeat` asks for another attempt. `unclear` is above the limit, but with rounds that disagree. */
+/** `repeat` asks for another attempt. `unclear` means that the last attempt left the cell undecided. */
 export type Verdict = 'passed' | 'repeat' | 'unclear' | 'worse';
 
-export interface Assessment {
-  /** The median of all rounds. */
-  readonly ratio: number;
-  readonly lowerQuartile: number;
-  readonly upperQuartile: number;
-  readonly verdict: Verdict;
-}
-
-/** For each set of processes, the checkout's cost divided by the baseline's in each round. */
-type Attempts = readonly (readonly number[])[];
-
-export function assess(attempts: Attempts): Assessment {
-  const ratios = attempts.flat();
+/** Reduces the ratios of an attempt's rounds to their trimmed geometric mean. */
+export function ratioOfAttempt(ratios: readonly number[]): number {
   assert(ratios.length > 0, 'no round was measured');
   const isMeasured = (ratio: number): boolean => ratio > 0 && Number.isFinite(ratio);
   assert(ratios.every(isMeasured), `a round has no CPU time or no work: ${ratios}`);
-  return {
-    ratio: median(ratios),
-    lowerQuartile: quantile(ratios, 0.25),
-    upperQuartile: quantile(ratios, 0.75),
-    verdict: decide(attempts),
-  };
+  const trimmed = Math.floor(ratios.length * trimmedShare);
+  const kept = ratios.toSorted((a, b) => a - b).slice(trimmed, ratios.length - trimmed);
+  return Math.exp(kept.reduce((sum, ratio) => sum + Math.log(ratio), 0) / kept.length);
 }
 
-function decide(attempts: Attempts): Verdict {
-  const ratios = attempts.flat();
-  const ratio = median(ratios);
-  const above = attempts.filter((attempt) => median(attempt) > limit).length;
-  const isWorse = ratio > limit && losesTooOftenForChance(ratios);
-  if (attempts.length >= attemptsTo.pass && above === 0 && ratio <= clearlyWithin) return 'passed';
-  if (attempts.length >= attemptsTo.fail && above === attempts.length && isWorse) return 'worse';
-  if (attempts.length < attemptsTo.decide) return 'repeat';
-  if (isWorse) return 'worse';
-  return ratio > limit ? 'unclear' : 'passed';
+/**
+ * A sequential sign test on the ratios of the attempts. Rounds alone cannot decide, because they share the bias of
+ * their processes. A verdict stands while further attempts are made for the load's other cell.
+ *
+ * @param attempts - for each set of processes, the checkout's cost divided by the baseline's in each round
+ */
+export function decide(attempts: readonly (readonly number[])[]): Verdict {
+  let lead = 0;
+  for (const [index, ratios] of attempts.entries()) {
+    lead += ratioOfAttempt(ratios) <= limit ? 1 : -1;
+    if (lead === leadTo.pass) return 'passed';
+    if (lead <= -leadTo.fail && losesTooOftenForChance(attempts.slice(0, index + 1).flat())) return 'worse';
+  }
+  return attempts.length < maxAttempts ? 'repeat' : 'unclear';
 }
 
 /** A sign test, which holds for noise of any size as long as it favors neither side. */
 function losesTooOftenForChance(ratios: readonly number[]): boolean {
   const lost = ratios.filter((ratio) => ratio > 1).length;
   return lost - ratios.length / 2 > (significantDeviations * Math.sqrt(ratios.length)) / 2;
+}
+
+/** Describes each cell that has not passed. The run succeeds only if there is none. */
+export function listFailures(cells: readonly { readonly name: string; readonly verdict: Verdict }[]): string[] {
+  return cells
+    .filter(({ verdict }) => verdict !== 'passed')
+    .map(({ name, verdict }) =>
+      verdict === 'worse'
+        ? `${name}: takes more than ${limit} times the baseline's CPU time`
+        : `${name}: unclear, because its ratio is close to ${limit} or the machine is too noisy`,
+    );
 }
