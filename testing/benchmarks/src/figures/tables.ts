@@ -22,7 +22,7 @@ function row(label: string, comparison: string, figure = 'perSecond', peer?: str
 }
 
 const kafka = { system: 'kafka', heading: 'Apache Kafka' };
-const faults = { crash: 'crash', 'disk-steady': 'slow disk', starved: 'starved process', silent: 'silent machine' };
+const faults = { crash: 'crash', starved: 'starved process', silent: 'silent machine' };
 const otherClients = { kafkajs: 'kafkajs', platformatic: '@platformatic/kafka', librdkafka: 'librdkafka' };
 
 export const tables = {

@@ -30,7 +30,10 @@ export async function measure(context: PartContext): Promise<void> {
       await recorder.warmUp(`${name} with ${partitions} partitions`, shortLimits, () => run(callers, windowMs / 2));
     const compared = partitions === 1 ? loads : [streams, topic, oneStream];
     await recorder.compare(`callers-${partitions}`, 5, compared, ({ run }) => run(callers, windowMs));
-    if (partitions === 1) await recorder.compare('lone-caller', 5, loads, ({ run }) => run(1, windowMs / 2));
+    if (partitions > 1) continue;
+    for (const { name, run } of loads)
+      await recorder.warmUp(`${name} with a lone caller`, shortLimits, () => run(1, windowMs / 2));
+    await recorder.compare('lone-caller', 5, loads, ({ run }) => run(1, windowMs / 2));
   }
 }
 
@@ -41,7 +44,7 @@ async function compareNewBrokers({ recorder, directory }: PartContext, cluster: 
   await recorder.warmUp('three brokers', coldLimits, () => warm.run(callers, 2 * secondMs));
   let starts = 0;
   await recorder.compare('new-brokers', 5, [{ name: 'streambus' }, warm], async (system) => {
-    if (system === warm) return await warm.run(callers, 4 * secondMs);
+    if (system === warm) return await warm.run(callers, 3 * secondMs);
     await using brokers = await startStreamBus(`${directory}/new-${++starts}`);
     await using load = await openLoad('new', brokers, 12);
     await load.run(callers, 3 * secondMs);

@@ -20,7 +20,7 @@ export async function measure(context: PartContext): Promise<void> {
   const { admin } = stack.use(connect(bootstrap));
   const runLibrdkafka = async (mode: string, topic: string, ...numbers: number[]): Promise<Window> =>
     JSON.parse(await runOrThrow(program, mode, bootstrap, topic, ...[...numbers, partitions].map(String)));
-  const windowMs = recorder.size(1500, 300);
+  const windowMs = recorder.size(1200, 300);
   // This is far more than a client prefetches.
   const oldRecords = recorder.size(2_000_000, 20_000);
 

@@ -15,7 +15,7 @@ export async function measure({ recorder, stack, directory }: PartContext): Prom
     { ...stack.use(await startBullMq(directory, 'always')), name: 'bullmq' },
   ];
   // The measured time includes the last job's backoff, so that is short.
-  const plan = { callers: 50, concurrency: 100, retrySeconds: 0.1, rate: 200, seconds: recorder.size(2.5, 0.2) };
+  const plan = { callers: 50, concurrency: 100, retrySeconds: 0.1, rate: 200, seconds: recorder.size(2, 0.2) };
   const run = async (system: Contender, load: Load) => {
     const { jobsPerSecond, ...others } = await measureThroughput(system, plan, load);
     return { perSecond: jobsPerSecond, ...others };

@@ -18,13 +18,13 @@ export async function measure({ recorder, stack, directory }: PartContext): Prom
   };
   for (const system of systems) {
     await recorder.warmUp(`${system.name} under Kafka's tools`, coldLimits, async () => {
-      const { produced } = await run(system, 'default', 300_000, recorder.size([], ['consume', 'latency']));
+      const { produced } = await run(system, 'default', 200_000, recorder.size([], ['consume', 'latency']));
       return { perSecond: produced };
     });
   }
-  await recorder.compare('tools-default', 3, systems, (system) => run(system, 'default', 500_000, []));
+  await recorder.compare('tools-default', 3, systems, (system) => run(system, 'default', 400_000, []));
   await recorder.compare('tools-synced', 3, systems, async (system) => {
-    const { produced, produceCpuUs } = await run(system, 'acked', 150_000, ['consume', 'latency']);
+    const { produced, produceCpuUs } = await run(system, 'acked', 100_000, ['consume', 'latency']);
     return { produced, produceCpuUs };
   });
 }

@@ -9,7 +9,7 @@ import { coldLimits } from '../../warm-up.ts';
 import { noteKafkaVersion, type PartContext } from '../part.ts';
 
 /** The crash is last, because it leaves a cold broker. */
-const incidents = ['disk-steady', 'starved', 'silent', 'crash'] as const;
+const incidents = ['starved', 'silent', 'crash'] as const;
 const clientNames = ['librdkafka', 'client'] as const;
 
 /** The delays of clients while one of three brokers has a fault. Timeouts decide them, so there is only one round. */
@@ -34,12 +34,13 @@ async function measureSystem(
   await operator.call('createTopic', addresses, 'warm-up');
   const clients: Client[] = [];
   for (const name of clientNames) clients.push(await startClient(cluster, name, addresses, tunedSettings));
+  const bench = { cluster, clients, signal };
+  await waitUntilHealthy(bench);
   const flood = { recordBytes: 100, callers: 10, partitions };
   const windowSeconds = recorder.size(3, 0.5);
   await recorder.warmUp(`${system} before its faults`, coldLimits, async () => ({
     perSecond: (await operator.call('flood', addresses, 'warm-up', flood, windowSeconds * 1000)) / windowSeconds,
   }));
-  const bench = { cluster, clients, signal };
   await waitUntilHealthy(bench);
   const durationMs = recorder.size(12_000, 500);
   for (const name of incidents) {
