@@ -1,5 +1,4 @@
 import { parseArgs } from 'node:util';
-import { whileOthersPause } from '../src/cluster/contender.ts';
 import { findBinary } from '../src/cluster/start.ts';
 import { compileWithLibrdkafka } from '../src/compile-librdkafka.ts';
 import { printMachine } from '../src/machine.ts';
@@ -50,9 +49,7 @@ for (const name of values.checkout)
 
 const maxima: number[] = [];
 for (const cluster of clusters) {
-  const { rates } = await whileOthersPause(clusters, cluster, () =>
-    warmUp(() => measureMaximum(program, cluster, 3000), limits),
-  );
+  const { rates } = await warmUp(() => measureMaximum(program, cluster, 3000), limits);
   console.log(
     `${cluster.name} (pids ${cluster.pids.join(' ')}) warmed up: ${rates.map(formatNumber).join('  ')} records/s`,
   );
@@ -64,9 +61,7 @@ for (const disruption of chosenDisruptions) {
   const sides = clusters.map((cluster) => ({ cluster, worst: [] as number[] }));
   for (let round = 1; round <= rounds; round++) {
     for (const { cluster, worst } of round % 2 === 1 ? sides : sides.toReversed()) {
-      const result = await whileOthersPause(clusters, cluster, () =>
-        measureDisruption(program, cluster, disruption, rate),
-      );
+      const result = await measureDisruption(program, cluster, disruption, rate);
       printRound(`${disruption}, ${cluster.name}, round ${round}`, result);
       worst.push(result.worstP99Ms);
     }

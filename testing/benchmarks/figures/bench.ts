@@ -35,7 +35,7 @@ const completed = new Set<PartName>();
 for (const [index, name] of pending.entries()) {
   // Otherwise this part's syncs would wait for what the previous one wrote.
   await runProgram('sync', []);
-  if (!values.quick && !(await becomesIdle())) {
+  if (!values.quick && !(await becomesIdle(15))) {
     console.error('The machine is busy. Stop other programs first.');
     break;
   }

@@ -24,13 +24,12 @@ export function describeMachine(): Machine {
 }
 
 const maxBusyCores = 0.25;
-const maxSamples = 15;
 
 /**
- * Resolves with false if no sample finds the machine idle. The load average would not do, because it remembers the
+ * Resolves with false if no sample of two seconds finds the machine idle. The load average would not do, because it remembers the
  * previous benchmark for minutes.
  */
-export async function becomesIdle(sample = sampleBusyCores): Promise<boolean> {
+export async function becomesIdle(maxSamples: number, sample = sampleBusyCores): Promise<boolean> {
   for (let count = 0; count < maxSamples; count++) if ((await sample()) <= maxBusyCores) return true;
   return false;
 }

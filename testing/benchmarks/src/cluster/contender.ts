@@ -93,8 +93,8 @@ export async function withUsage<Result>(
  * others have written is on the disks before: syncs of the measured ones would wait for it, for up to half a second.
  */
 export async function whileOthersPause<Result>(
-  contenders: readonly Pick<Contender, 'pids'>[],
-  measured: Pick<Contender, 'pids'>,
+  contenders: readonly Contender[],
+  measured: Contender,
   run: () => Promise<Result>,
 ): Promise<Result> {
   const others = contenders.filter((one) => one !== measured).flatMap(({ pids }) => pids);

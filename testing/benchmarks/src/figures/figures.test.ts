@@ -55,6 +55,6 @@ it('rounds alternate, and a failure keeps the whole rounds before it', async () 
 
 it('a machine is refused only if it stays busy', async () => {
   const busyCores = [2, 1];
-  expect(await becomesIdle(async () => busyCores.shift() ?? 0.05)).toBe(true);
-  expect(await becomesIdle(async () => 0.5)).toBe(false);
+  expect(await becomesIdle(3, async () => busyCores.shift() ?? 0.05)).toBe(true);
+  expect(await becomesIdle(3, async () => 0.5)).toBe(false);
 });

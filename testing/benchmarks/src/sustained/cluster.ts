@@ -55,7 +55,8 @@ export async function startTlsCluster(
     'leader.imbalance.check.interval.seconds': 5,
   };
   if (system === 'kafka') {
-    const settings = { ...common, 'inter.broker.listener.name': 'SSL' };
+    // This is Kafka's default. A restarted broker cannot register until its previous session has expired.
+    const settings = { ...common, 'broker.session.timeout.ms': 9000, 'inter.broker.listener.name': 'SSL' };
     return { ...(await startKafka(stack, { directory, listener, settings })), clients, adminUrls: [] };
   }
   const settings = {

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { makeTemporaryDirectory } from '@streambus-testing/harness';
+import { makeTemporaryDirectory, runProgram } from '@streambus-testing/harness';
 import { describeTopic } from '../broker/cluster-calls.ts';
 import { createLoad } from '../cluster/load.ts';
+import { becomesIdle } from '../machine.ts';
 import { untilReady } from '../until-ready.ts';
 import {
   compactedTopic,
@@ -31,7 +32,6 @@ export interface DisruptedRound {
 const leadSeconds = 2;
 /** The last broker has only just begun to lead when a rolling restart ends. */
 const tailSeconds = { 'catch-up': 0, restart: 3 };
-const resumeMs = 1500;
 const maxRoundMs = 900_000;
 const maxCatchUpMs = 120_000;
 
@@ -62,7 +62,7 @@ export async function measureDisruption(
   disruption: Disruption,
   rate: number,
 ): Promise<DisruptedRound> {
-  await untilResumed(cluster);
+  await untilQuiet(cluster);
   await using producer = await startProducer(program, cluster, rate, maxRoundMs);
   await sleep(leadSeconds * 1000);
   const startMs = performance.now();
@@ -100,9 +100,13 @@ async function catchUp(program: string, cluster: TlsCluster): Promise<number> {
   return bytes;
 }
 
-/** After a suspension, a cluster's overdue timers fire, and it may elect other leaders. */
-export async function untilResumed(cluster: TlsCluster): Promise<void> {
-  await sleep(resumeMs);
+/**
+ * Gives the previous round's writes and compaction a few seconds to end. The cluster that waits is not suspended,
+ * because Kafka would then fence its brokers.
+ */
+export async function untilQuiet(cluster: TlsCluster): Promise<void> {
+  await runProgram('sync', []);
+  await becomesIdle(2);
   await untilBalanced(cluster);
 }
 

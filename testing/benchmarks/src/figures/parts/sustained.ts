@@ -1,4 +1,3 @@
-import { whileOthersPause } from '../../cluster/contender.ts';
 import { median } from '../../statistics.ts';
 import type { TlsCluster } from '../../sustained/cluster.ts';
 import {
@@ -6,7 +5,7 @@ import {
   measureDisruption,
   measureMaximum,
   startSyncedCluster,
-  untilResumed,
+  untilQuiet,
 } from '../../sustained/disruptions.ts';
 import { coldLimits } from '../../warm-up.ts';
 import { compileLoadProgram, noteKafkaVersion, type PartContext } from '../part.ts';
@@ -20,25 +19,24 @@ export async function measure(context: PartContext): Promise<void> {
   const windowMs = recorder.size(3000, 1000);
   const flood = async (cluster: TlsCluster) => ({ perSecond: await measureMaximum(program, cluster, windowMs) });
   for (const cluster of clusters)
-    await whileOthersPause(clusters, cluster, () =>
-      recorder.warmUp(`${cluster.name} under sustained load`, coldLimits, () => flood(cluster)),
-    );
+    await recorder.warmUp(`${cluster.name} under sustained load`, coldLimits, () => flood(cluster));
 
   const maxima = new Map(clusters.map((cluster) => [cluster, [] as number[]]));
-  await recorder.compare('maximum', 3, clusters, (cluster) =>
-    whileOthersPause(clusters, cluster, async () => {
-      await untilResumed(cluster);
-      const round = await flood(cluster);
-      maxima.get(cluster)?.push(round.perSecond);
-      return round;
-    }),
-  );
+  await recorder.compare('maximum', 3, clusters, async (cluster) => {
+    await untilQuiet(cluster);
+    const round = await flood(cluster);
+    maxima.get(cluster)?.push(round.perSecond);
+    return round;
+  });
   const rate = Math.round(Math.min(...Array.from(maxima.values(), median)) / 2);
 
   for (const disruption of disruptions) {
     await recorder.compare(disruption, 5, clusters, async (cluster) => {
-      const { worstP99Ms, durationSeconds, seconds, events } = await whileOthersPause(clusters, cluster, () =>
-        measureDisruption(program, cluster, disruption, rate),
+      const { worstP99Ms, durationSeconds, seconds, events } = await measureDisruption(
+        program,
+        cluster,
+        disruption,
+        rate,
       );
       console.log(`${cluster.name}: ${events.map(({ second, text }) => `${text} (${second} s)`).join(', ')}`);
       return { rate, worstP99Ms, durationSeconds, p99sMs: seconds.map(({ p99Ms }) => p99Ms) };
