@@ -32,7 +32,7 @@ export {
   type RejectedRecord,
 } from './records/inspect-records.ts';
 export { delayHeaderPrefix } from './records/record-cursor.ts';
-export { type FindTimestampOptions, findTimestamp, type TimestampedOffset } from './records/records.ts';
+export { type FindTimestampOptions, findTimestamp, HeaderReader, type TimestampedOffset } from './records/records.ts';
 export {
   batchIsGap,
   committedBatchOf,

@@ -1,11 +1,11 @@
 import type { BudgetRefusal } from '@streambus/handlers';
 import { maxRecordErrors } from '@streambus/handlers';
-import { createRecordCursor, headersOf, jobHeaders, maxRejectedRecords, queueSettings } from '@streambus/kafka';
+import { createRecordCursor, jobHeaders, maxRejectedRecords, queueSettings } from '@streambus/kafka';
 import { jobControlFromLevel, jobFeaturesFromLevel } from '@streambus/metadata';
 import type { Partition, RecordError, RefusedBatch } from '@streambus/replication';
 import { type Clock, createTurns } from '@streambus/runtime';
 import type { QueueSettings } from './delivery/queue-settings.ts';
-import { type JobOptions, readJobOptions } from './log/job-options.ts';
+import { type JobOptions, JobOptionsReader } from './log/job-options.ts';
 import { fingerprintOfAdd } from './table/add-index.ts';
 import { isDuplicate } from './table/duplicates.ts';
 import { memoryOf } from './table/job-memory.ts';
@@ -52,6 +52,7 @@ export async function checkJobs(
   const recordErrors: RecordError[] = [];
   let hasIds = false;
   let hasKeys = false;
+  const reader = new JobOptionsReader(section, nowMs);
   const cursor = createRecordCursor(section);
   for (let index = 0; recordErrors.length < maxRejectedRecords && cursor.next(); index++) {
     const sizeBytes = cursor.end - cursor.start;
@@ -65,7 +66,7 @@ export async function checkJobs(
       continue;
     }
     if (turns.isOver()) await turns.next();
-    const options = readJobOptions(headersOf(section, cursor), nowMs);
+    const options = reader.read(cursor);
     const { id, addId, dueMs, features, problem = findUnsupported(options, level) } = options;
     hasIds ||= (id ?? addId) !== undefined;
     hasKeys ||= features?.key !== undefined;
@@ -129,12 +130,13 @@ export async function checkCapacity(
   const added = { jobs: 0, bytes: 0 };
   const recordErrors: RecordError[] = [];
   let reason: Reason | undefined;
+  const reader = new JobOptionsReader(section, 0);
   const cursor = createRecordCursor(section);
   for (let index = 0; recordErrors.length < maxRecordErrors && cursor.next(); index++) {
     if (turns.isOver()) await turns.next();
     const sizeBytes = cursor.end - cursor.start;
     if (sizeBytes > limits.maxBytes && limits.maxBytes > 0) return neverFits(name, index, sizeBytes, limits);
-    const options = readJobOptions(headersOf(section, cursor), 0);
+    const options = reader.read(cursor);
     if (isDropped(options, table, limits, clock.wallTimeMs())) continue;
     const { jobs, bytes } = growthBy(options, sizeBytes, table);
     if (hasCapacity(table, jobs && added.jobs + jobs, bytes && added.bytes + bytes, limits)) {

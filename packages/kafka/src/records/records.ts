@@ -35,6 +35,8 @@ export interface DecodeRecordsOptions {
   readonly codec?: CompressionCodec;
   /** Maximum size of the decompressed records in bytes. Default: {@link maxUnpackedBytes}, as for a broker. */
   readonly maxDecompressedBytes?: number;
+  /** Whether consecutive records with equal headers get the same array, which must not be changed. Default false. */
+  readonly sharesHeaders?: boolean;
 }
 
 const noHeaders: readonly RecordHeader[] = [];
@@ -78,6 +80,7 @@ export function* decodeRecords(
   const baseTimestamp = batchBaseTimestamp(bytes, at);
   const appendTime = batchTimestampType(bytes, at) === 'append' ? batchMaxTimestamp(bytes, at) : undefined;
   const cursor = createRecordCursor(section);
+  const shared = options.sharesHeaders ? new HeaderReader(section) : undefined;
   let count = 0;
   for (; cursor.next(); count++) {
     yield {
@@ -85,7 +88,7 @@ export function* decodeRecords(
       timestamp: appendTime ?? baseTimestamp + cursor.timestampDelta,
       key: slice(section, cursor.keyStart, cursor.keyBytes),
       value: slice(section, cursor.valueStart, cursor.valueBytes),
-      headers: cursor.headerCount === 0 ? noHeaders : headersOf(section, cursor),
+      headers: cursor.headerCount === 0 ? noHeaders : (shared?.read(cursor) ?? headersOf(section, cursor)),
     };
   }
   checkCount(count, batchRecordCount(bytes, at));
@@ -97,7 +100,7 @@ export interface TimestampedOffset {
   readonly timestamp: number;
 }
 
-export interface FindTimestampOptions extends DecodeRecordsOptions {
+export interface FindTimestampOptions extends Omit<DecodeRecordsOptions, 'sharesHeaders'> {
   /** Ignores records below this offset. Default: none. */
   readonly fromOffset?: number;
 }
@@ -147,6 +150,35 @@ export function headersOf(section: Uint8Array, cursor: RecordCursor): RecordHead
     at = valueStart + Math.max(valueBytes, 0);
   }
   return headers;
+}
+
+/** Like {@link headersOf}, but returns the previous array for equal headers, so callers can reuse what they derived from it. */
+export class HeaderReader {
+  readonly #section: Buffer;
+  #headers = noHeaders;
+  #start = 0;
+  #end = 0;
+
+  constructor(section: Uint8Array) {
+    this.#section = asBuffer(section);
+  }
+
+  read(cursor: RecordCursor): readonly RecordHeader[] {
+    const { headerCount, headersStart, end } = cursor;
+    if (headerCount === 0) return noHeaders;
+    if (!this.#isRepeated(cursor)) this.#headers = headersOf(this.#section, cursor);
+    this.#start = headersStart;
+    this.#end = end;
+    return this.#headers;
+  }
+
+  #isRepeated({ headerCount, headersStart, end }: RecordCursor): boolean {
+    if (headerCount !== this.#headers.length || end - headersStart !== this.#end - this.#start) return false;
+    const section = this.#section;
+    const distance = headersStart - this.#start;
+    for (let at = headersStart; at < end; at++) if (section[at] !== section[at - distance]) return false;
+    return true;
+  }
 }
 
 /** Consecutive records mostly have the same header keys. These are the last ones, by position. */

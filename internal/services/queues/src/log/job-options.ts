@@ -1,5 +1,12 @@
-import { type JobPriority, jobHeaders, jobLimits, jobPriorities, type RecordHeader } from '@streambus/kafka';
-import { findDelayMistake, readDueTime, readNumberHeader } from '@streambus/kafka/broker';
+import {
+  type JobPriority,
+  jobHeaders,
+  jobLimits,
+  jobPriorities,
+  type RecordCursor,
+  type RecordHeader,
+} from '@streambus/kafka';
+import { findDelayMistake, HeaderReader, readDueTime, readNumberHeader } from '@streambus/kafka/broker';
 import type { RowFeatures } from '../table/job-table.ts';
 
 const maxIdBytes = 255;
@@ -27,6 +34,24 @@ export interface JobOptions {
 }
 
 type Features = { -readonly [Name in keyof RowFeatures]: RowFeatures[Name] };
+
+/** Reads the options of the jobs in a batch, once for each run of jobs with equal headers. */
+export class JobOptionsReader {
+  readonly #headers: HeaderReader;
+  readonly #addedMs: number;
+  #last: { readonly headers: readonly RecordHeader[]; readonly options: JobOptions } | undefined;
+
+  constructor(section: Uint8Array, addedMs: number) {
+    this.#headers = new HeaderReader(section);
+    this.#addedMs = addedMs;
+  }
+
+  read(cursor: RecordCursor): Readonly<JobOptions> {
+    const headers = this.#headers.read(cursor);
+    if (this.#last?.headers !== headers) this.#last = { headers, options: readJobOptions(headers, this.#addedMs) };
+    return this.#last.options;
+  }
+}
 
 export function readJobOptions(headers: readonly RecordHeader[], addedMs: number): JobOptions {
   const options: JobOptions = {

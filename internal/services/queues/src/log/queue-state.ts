@@ -8,14 +8,13 @@ import {
   batchRecordCount,
   createRecordCursor,
   decodeTransactionMarker,
-  headersOf,
   jobHolds,
 } from '@streambus/kafka';
 import { isDuplicate, isIdTaken } from '../table/duplicates.ts';
 import { type RowState, rowFlags, rowStates } from '../table/job-rows.ts';
 import { JobTable } from '../table/job-table.ts';
 import type { AdderRange } from './adders.ts';
-import { readJobOptions } from './job-options.ts';
+import { JobOptionsReader, readJobOptions } from './job-options.ts';
 import {
   type Change,
   type Checkpoint,
@@ -214,12 +213,12 @@ export class QueueState {
     const addedMs = batchMaxTimestamp(batch);
     const transaction = batchIsTransactional(batch) ? this.#transactionOf(batchProducerId(batch)) : undefined;
     const cursor = createRecordCursor(section);
+    const reader = new JobOptionsReader(section, addedMs);
     const logBytes = this.#logBytes;
     for (let count = 1; cursor.next(); count++) {
       const offset = batchOffset + cursor.offsetDelta;
       if (offset < this.#appliedOffset) continue;
-      const headers = cursor.headerCount === 0 ? [] : headersOf(section, cursor);
-      const { id, addId, replaces, dueMs: timeMs, maxAttempts, features } = readJobOptions(headers, addedMs);
+      const { id, addId, replaces, dueMs: timeMs, maxAttempts, features } = reader.read(cursor);
       const sizeBytes = cursor.end - cursor.start;
       const job = { offset, batchOffset, origin: offset, id, addId, timeMs, logBytes, sizeBytes, maxAttempts };
       const row = this.table.add(job, features);

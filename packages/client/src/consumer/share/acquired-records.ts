@@ -47,6 +47,13 @@ export interface AcquiredHandlers {
   onUnreadable?(unreadable: OffsetRange): void;
 }
 
+interface ReadOptions {
+  readonly compression: Compression;
+  readonly checkCrcs?: boolean | undefined;
+  /** The handler of a job cannot change its headers, so jobs can share them. */
+  readonly isQueue?: boolean;
+}
+
 /**
  * Finds the acquired records among those of a response, which contains whole batches and may end with part of one.
  *
@@ -56,7 +63,7 @@ export interface AcquiredHandlers {
 export async function readAcquiredRecords(
   bytes: Uint8Array,
   ranges: readonly AcquiredRange[],
-  { compression, checkCrcs = true }: { readonly compression: Compression; readonly checkCrcs?: boolean | undefined },
+  { compression, checkCrcs = true, isQueue = false }: ReadOptions,
   handlers: AcquiredHandlers,
 ): Promise<void> {
   const walk = new RangeWalk(ranges);
@@ -83,7 +90,7 @@ export async function readAcquiredRecords(
       const codec = type === 'none' ? undefined : (compression.loaded(type) ?? (await compression.load(type)));
       records = batchIsControl(bytes, place)
         ? []
-        : [...decodeRecords(bytes, place, codec === undefined ? {} : { codec })];
+        : [...decodeRecords(bytes, place, { sharesHeaders: isQueue, ...(codec && { codec }) })];
     } catch (thrown) {
       if (!(thrown instanceof KafkaError) || bytes.length - place < batchHeaderBytes) throw thrown;
       skipBatch(place, next, thrown);

@@ -1,4 +1,4 @@
-import type { KafkaRecord } from '@streambus/kafka';
+import type { KafkaRecord, RecordHeader } from '@streambus/kafka';
 import { type Deferred, defer } from '@streambus/runtime';
 import { JobCancelledError } from '../../support/errors/job-cancelled-error.ts';
 import { onAbort } from '../../support/options/on-abort.ts';
@@ -96,10 +96,9 @@ export class Delivery implements ShareRecord {
     this.timestamp = record.timestamp;
     this.key = toBuffer(record.key);
     this.value = toBuffer(record.value);
-    this.headers =
-      record.headers.length === 0
-        ? noHeaders
-        : record.headers.map(({ key, value }) => ({ key, value: toBuffer(value) }));
+    this.headers = record.headers.every(hasBuffer)
+      ? record.headers
+      : record.headers.map(({ key, value }) => ({ key, value: toBuffer(value) }));
     this.deliveryCount = range.deliveryCount;
     this.crashes = range.crashes ?? 0;
     this.isLegacySuspect = range.isSuspect === true && !from.leader.hasLeases;
@@ -322,7 +321,9 @@ export function keyOf({ from, offset }: Delivery): string {
   return `${from.topicId} ${from.partition} ${offset}`;
 }
 
-const noHeaders: readonly ShareRecordHeader[] = [];
+function hasBuffer(header: RecordHeader): header is ShareRecordHeader {
+  return header.value === null || Buffer.isBuffer(header.value);
+}
 
 function toBuffer(bytes: Uint8Array | null): Buffer | null {
   if (bytes === null || Buffer.isBuffer(bytes)) return bytes;
