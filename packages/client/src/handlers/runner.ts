@@ -68,6 +68,11 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
     this.#timeoutMs = options.handlerTimeoutMs ?? Infinity;
   }
 
+  /** Whether a call has neither a timeout nor telemetry. */
+  get isPlain(): boolean {
+    return this.#timeoutMs > maxTimerMs && !this.link.telemetry.isActive;
+  }
+
   get problem(): ConsumerProblem | undefined {
     const [oldest] = this.#running.items.sort((one, other) => one.sinceMs - other.sinceMs);
     if (oldest === undefined || this.options.handlerTimeoutMs !== undefined) return undefined;
@@ -104,7 +109,7 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
     const work = new CurrentWork(link);
     let slot: number | undefined;
     try {
-      const isPlain = this.#timeoutMs > maxTimerMs && !link.telemetry.isActive;
+      const { isPlain } = this;
       let result = work.run(isPlain ? handler : () => this.#observe(subject, attempt, handler, recordOf));
       // This is `awaitEach` without its promise, which would cost a tenth of the CPU time of a quick handler.
       if (!isThenable(result) && !Array.isArray(result)) return result;

@@ -123,11 +123,15 @@ export function isKept(job: WithHeaders): boolean {
   return (numberIn(job, jobHeaders.keepMs, 1) ?? 0) > 0;
 }
 
-/** As in the broker, a delay takes precedence over a time. */
 export function timesOf(job: WithHeaders, addedMs: number): Record<keyof JobTimes, Date> {
+  return { addedAt: new Date(addedMs), scheduledAt: new Date(scheduledMsOf(job, addedMs)) };
+}
+
+/** As in the broker, a delay takes precedence over a time. */
+export function scheduledMsOf(job: WithHeaders, addedMs: number): number {
   const delayMs = numberIn(job, jobHeaders.delayMs, latestUnixMs - addedMs);
   const plannedMs = delayMs === undefined ? numberIn(job, jobHeaders.deliverAt, latestUnixMs) : addedMs + delayMs;
-  return { addedAt: new Date(addedMs), scheduledAt: new Date(plannedMs ?? addedMs) };
+  return plannedMs ?? addedMs;
 }
 
 /** The name that the application has given to the schedule of a job. */

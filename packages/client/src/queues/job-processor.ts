@@ -18,8 +18,8 @@ import {
   lastHeader,
   maxAttemptsOf,
   type QueueRetryOptions,
+  scheduledMsOf,
   scheduleOf,
-  timesOf,
 } from './job-headers.ts';
 import { encodeOutput, salvageResult } from './job-output.ts';
 import { ProgressAttempt } from './job-progress.ts';
@@ -42,9 +42,23 @@ const unreadableDelayMs = 1000;
 
 type MutableJob = { -readonly [Field in keyof StartedJob]: StartedJob[Field] };
 
+/** The fields of a job that follow from its headers and its timestamp. */
+interface HeaderFields
+  extends Pick<Delivery, 'headers' | 'timestamp'>,
+    Pick<StartedJob, 'maxAttempts' | 'schedule' | 'key'> {
+  readonly id: string | undefined;
+  readonly scheduledMs: number;
+}
+
+/** The result of a job whose handler was not called. */
+const notStarted = Symbol('not started');
+
 export function jobIdOf(delivery: Delivery): string {
-  const { partition, offset } = delivery;
-  return lastHeader(delivery, jobHeaders.id) ?? lastHeader(delivery, jobRefHeader) ?? jobRef(partition, offset);
+  return idInHeaders(delivery) ?? jobRef(delivery.partition, delivery.offset);
+}
+
+function idInHeaders(delivery: Delivery): string | undefined {
+  return lastHeader(delivery, jobHeaders.id) ?? lastHeader(delivery, jobRefHeader);
 }
 
 function hasPromises(result: unknown): result is unknown[] {
@@ -57,6 +71,8 @@ export class JobProcessor implements Processor {
   readonly #host: ProcessorHost;
   readonly #topic: Topic;
   readonly #wantsNotices = wantsUpgradeNotices();
+  /** Its headers are views, so it keeps one fetch response in memory until the next job. */
+  #lastFields: HeaderFields | undefined;
 
   constructor(dependencies: JobProcessorDependencies, host: ProcessorHost) {
     this.#dependencies = dependencies;
@@ -76,15 +92,13 @@ export class JobProcessor implements Processor {
       job.data = data instanceof Promise ? await data : data;
       isDecoded = true;
       if (delivery.hasProgress && !(await this.#loadProgress(delivery, job))) return;
-      // The lock can end while the schema runs, or while another handler blocks the event loop. The job may have been
-      // cancelled since.
-      if (!delivery.isLocked || delivery.cancellation || this.#host.worker.mustHandBack(delivery)) {
+      attempt = new ProgressAttempt(delivery, job, this.#dependencies.runner);
+      const result = await this.#run(delivery, job, attempt);
+      if (result === notStarted) {
         this.#host.worker.finish(delivery);
         delivery.handBack();
         return;
       }
-      attempt = new ProgressAttempt(delivery, job, this.#dependencies.runner);
-      const result = await this.#run(delivery, job, attempt);
       const writing = attempt.end();
       if (writing !== undefined) await writing;
       if (delivery.cancellation) throw delivery.cancellation;
@@ -103,21 +117,38 @@ export class JobProcessor implements Processor {
   }
 
   #toJob(delivery: Delivery): MutableJob {
-    const { queue, retry, runner } = this.#dependencies;
-    const { addedAt, scheduledAt } = timesOf(delivery, delivery.timestamp);
+    const { queue, runner } = this.#dependencies;
+    const { id, maxAttempts, schedule, key, scheduledMs } = this.#readHeaders(delivery);
     return {
-      id: jobIdOf(delivery),
+      id: id ?? jobRef(delivery.partition, delivery.offset),
       queue,
       data: undefined,
       attempt: delivery.deliveryCount,
+      maxAttempts,
+      schedule,
+      key,
+      progress: undefined,
+      addedAt: new Date(delivery.timestamp),
+      scheduledAt: new Date(scheduledMs),
+      startedAt: new Date(runner.link.ports.clock.wallTimeMs()),
+    };
+  }
+
+  /** Consecutive jobs with equal headers share their array. */
+  #readHeaders(delivery: Delivery): HeaderFields {
+    const { headers, timestamp } = delivery;
+    if (this.#lastFields?.headers === headers && this.#lastFields.timestamp === timestamp) return this.#lastFields;
+    const { queue, retry } = this.#dependencies;
+    this.#lastFields = {
+      headers,
+      timestamp,
+      id: idInHeaders(delivery),
       maxAttempts: maxAttemptsOf(delivery, retry),
       schedule: scheduleOf(delivery, queue),
       key: lastHeader(delivery, jobHeaders.key),
-      progress: undefined,
-      addedAt,
-      scheduledAt,
-      startedAt: new Date(runner.link.ports.clock.wallTimeMs()),
+      scheduledMs: scheduledMsOf(delivery, timestamp),
     };
+    return this.#lastFields;
   }
 
   /** A job never starts without its progress. @returns false if it was handed back instead, which uses no attempt */
@@ -135,11 +166,38 @@ export class JobProcessor implements Processor {
     return false;
   }
 
+  /**
+   * Ask directly before the handler. The lock can end while the schema runs, or while another handler blocks the event
+   * loop. The job may have been cancelled since.
+   */
+  #mayStart(delivery: Delivery): boolean {
+    return delivery.isLocked && !delivery.cancellation && !this.#host.worker.mustHandBack(delivery);
+  }
+
+  /** Resolves with the result of the handler, or with {@link notStarted}. */
   #run(delivery: Delivery, job: StartedJob, attempt: ProgressAttempt): Promise<unknown> {
     const { runner, handler } = this.#dependencies;
+    // A span or a timeout must begin together with its handler, so only a plain call can be deferred.
+    if (runner.isPlain) return runner.call(job, attempt, () => this.#callOnEmptyStack(delivery, job, attempt));
+    if (!this.#mayStart(delivery)) return Promise.resolve(notStarted);
     const { partition, offset, timestamp, key, value, headers } = delivery;
     const recordOf = () => new DecodedRecord(this.#topic, partition, offset, timestamp, key, value, headers);
     return runner.call(job, attempt, () => handler(job, attempt), recordOf);
+  }
+
+  /**
+   * Calls the handler in a microtask of its own. The stack of its error is stored, and capturing and formatting the
+   * worker's frames in it would take a quarter of the CPU time of a retried job.
+   */
+  #callOnEmptyStack(delivery: Delivery, job: StartedJob, attempt: ProgressAttempt): Promise<unknown> {
+    const { handler } = this.#dependencies;
+    const startJob = (): unknown => (this.#mayStart(delivery) ? handler(job, attempt) : notStarted);
+    return new Promise((resolve, reject) => {
+      // V8 would follow `resolve` itself to the functions that await it, and add them as async frames.
+      Promise.resolve()
+        .then(startJob)
+        .then((result) => resolve(result), reject);
+    });
   }
 
   /** The work is done, so a result that cannot be kept must not make the job run again. */

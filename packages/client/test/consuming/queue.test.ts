@@ -175,6 +175,40 @@ it('does not start a job whose lock has expired while another handler blocked th
   expect(started).toEqual(['blocks', 'may be cancelled']);
 });
 
+it.each(['at once', 'after an await'])(
+  "stores the stack of a handler that throws %s, without the worker's frames",
+  async (when) => {
+    const queue = open({ attempts: 1 });
+    await queue.add('mail', { id: 'a' });
+    function sendMail(): never {
+      throw new Error('down');
+    }
+    queue.work(quiet, async function handleMail() {
+      if (when !== 'at once') await Promise.resolve();
+      sendMail();
+    });
+    await settled(queue, { failed: 1 });
+    const stack = (await queue.get('a'))?.error?.stack;
+    expect(stack).toMatch(/^Error: down\n +at sendMail .*\n +at handleMail /);
+    expect(stack).not.toMatch(/runner\.ts|loop-pool\.ts/);
+  },
+);
+
+it('gives each job of a batch its own id, options and times', async () => {
+  const { clock } = nodePorts(undefined);
+  let nowMs = clock.wallTimeMs() - hourMs;
+  const stepping = Object.assign(Object.create(clock), { wallTimeMs: () => ++nowMs });
+  const queue = real.connect({}, { clock: stepping }).queue(unique('jobs'));
+  const attempts = [2, 2, 3, 3, undefined, 3];
+  const added = await Promise.all(attempts.map((each) => queue.add('mail', { attempts: each })));
+  const jobs: unknown[] = [];
+  queue.work({ concurrency: 10 }, ({ id, maxAttempts, addedAt, scheduledAt }) => {
+    jobs.push({ id, maxAttempts, delayMs: Number(scheduledAt) - Number(addedAt) });
+  });
+  await settled(queue);
+  expect(jobs).toEqual(added.map(({ id }, index) => ({ id, maxAttempts: attempts[index] ?? 5, delayMs: 0 })));
+});
+
 it('pauses and limits all workers', async () => {
   const queue = open();
   const rateLimit = { max: 2, perMs: hourMs };
