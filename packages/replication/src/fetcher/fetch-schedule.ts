@@ -22,6 +22,11 @@ export interface FollowedSlot {
   isBusy: boolean;
   /** Whether the replica lags so far behind that no producer waits for it. */
   isCatchingUp: boolean;
+  /**
+   * Whether the leader would probably have to read from its disk for a stream. It would then discard what it has read
+   * and end the stream, which interrupts the fetch of the other partitions too.
+   */
+  isFarBehind: boolean;
   /** Whether the leader sends records without a fetch; see {@link LeaderStream}. */
   isStreamed: boolean;
   /** Number of failures in a row. */
@@ -130,6 +135,7 @@ export class FetchSchedule {
       newRecords: undefined,
       isBusy: false,
       isCatchingUp: false,
+      isFarBehind: false,
       isStreamed: false,
       failureCount: 0,
       notBeforeMs: Number.NEGATIVE_INFINITY,
@@ -253,6 +259,8 @@ export class FetchSchedule {
    */
   settle({ fetches }: FetchPlan): void {
     for (const { slot } of fetches) {
+      // The next plan has to show that records are on their way.
+      if (slot.isFarBehind) continue;
       // The fetch of a throttled partition changes over time.
       if (slot.standing === 'asked' && slot.leaderHas !== undefined && !slot.isThrottled) slot.standing = 'settled';
     }
@@ -279,6 +287,7 @@ export class FetchSchedule {
     const dueMs = nowMs + waitMs;
     slot.notBeforeMs = waitMs < coarseMs ? dueMs : Math.ceil(dueMs / coarseMs) * coarseMs;
     slot.isCatchingUp = false;
+    slot.isFarBehind = false;
     slot.newRecords = undefined;
     slot.standing = 'changed';
   }

@@ -396,6 +396,33 @@ describe('the follower of a stream', () => {
     expect(await reported()).toEqual([]);
   });
 
+  it('does not begin for a partition that a response had no room for, until another shows its lag', async () => {
+    const { respond, reported } = await setUp({ streams: true });
+    await respond([backlog]);
+    await respond();
+    expect(await reported()).toEqual([]);
+    await respond([{ partitionIndex: 1, highWatermark: 10 }]);
+    expect(await reported()).toMatchObject([{ started: [{ partition: 1 }] }]);
+  });
+
+  it('begins only when a response leaves no more to copy than it contained', async () => {
+    const { respond, reported } = await setUp({ streams: true });
+    await respond([{ records, highWatermark: 19 }, { highWatermark: 11 }]);
+    await respond();
+    expect(await reported()).toEqual([]);
+    await respond([{ records, highWatermark: 22 }]);
+    expect(await reported()).toMatchObject([{ started: [{ partition: 0, fetchOffset: 18 }] }]);
+  });
+
+  it('does not interrupt the fetch of a partition that is far behind when another has stored its backlog', async () => {
+    const { fetcher, first, respond, asked } = await setUp({ streams: true });
+    const disk = first.holdDisk();
+    await respond([backlog, { highWatermark: 99 }]);
+    await respond();
+    disk.resolve();
+    expect([await asked(50), fetcher.counters.interruptedRequests]).toEqual(['', 0]);
+  });
+
   it('reports no progress in a leader epoch that has ended, and compares the logs again', async () => {
     const { fetcher, first, send, asked, respond, reported } = await streaming();
     const disk = first.holdDisk();

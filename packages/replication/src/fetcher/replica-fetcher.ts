@@ -306,7 +306,7 @@ class Fetcher implements ReplicaFetcher {
   async #sendFetch(plan: FetchPlan): Promise<void> {
     const controller = new AbortController();
     // The leader has records for partitions that catch up.
-    const expectsResponseSoon = plan.fetches.some(({ slot }) => slot.isCatchingUp);
+    const expectsResponseSoon = plan.fetches.some(({ slot }) => slot.isCatchingUp || slot.isFarBehind);
     // A starting broker adds partitions faster than the leader responds. Each needs one response to begin its stream.
     const isImmediate = plan.isCut || (this.#wasInterrupted && this.#link.stream?.isAvailable === true);
     this.#poll = { controller, sinceMs: this.#clock.monotonicMs(), expectsResponseSoon, isImmediate };
@@ -330,8 +330,11 @@ class Fetcher implements ReplicaFetcher {
     }
     if (response.errorCode !== 0) return this.#refused(response.errorCode, request);
     this.#backoff.reset();
-    this.#maxAdded = this.#link.stream?.isAvailable === true ? maxAdded : Number.POSITIVE_INFINITY;
+    const hasStreams = this.#link.stream?.isAvailable === true;
+    this.#maxAdded = hasStreams ? maxAdded : Number.POSITIVE_INFINITY;
     this.#session.onResponse(response.sessionId);
+    // The leader confirms each new position, except those whose records did not fit. `#take` corrects the others.
+    if (hasStreams && hasRecords(response)) for (const { slot } of request.fetches) slot.isFarBehind = true;
     this.#schedule.settle(plan);
     await this.#takeAll(response);
     for (const { slot } of plan.fetches) if (slot.standing === 'settled') this.#startStream(slot);
@@ -339,7 +342,7 @@ class Fetcher implements ReplicaFetcher {
 
   /** The partition has no more records to fetch for now. */
   #startStream(slot: FollowedSlot): void {
-    if (this.#stopped || slot.isThrottled || slot.isCatchingUp || !this.#schedule.has(slot)) return;
+    if (this.#stopped || slot.isThrottled || slot.isCatchingUp || slot.isFarBehind || !this.#schedule.has(slot)) return;
     this.#stream?.start(slot);
   }
 
@@ -402,6 +405,7 @@ class Fetcher implements ReplicaFetcher {
     slot.isBusy = false;
     if (outcome.kind === 'stale' || outcome.kind === 'failed') this.#session.consumed(slot);
     if (outcome.kind === 'failed') return this.#failed(slot, outcome.message);
+    slot.isFarBehind = isFarBehind(fetch, slot.partition.nextFetch(), response);
     this.#schedule.succeeded(slot, bytes, this.#chargedBytes(slot, fetch, response));
     if (outcome.kind === 'appended' || outcome.kind === 'unchanged') this.#startStream(slot);
   }
@@ -512,6 +516,18 @@ class Fetcher implements ReplicaFetcher {
 /** An in-sync replica already has all records below the high watermark, so only a lagging one receives them. */
 function isCatchUp({ fetchOffset }: FollowerFetch, { highWatermark, records }: PartitionResponse): boolean {
   return fetchOffset < highWatermark && (records?.length ?? 0) >= catchUpBytes;
+}
+
+/**
+ * Whether a response has left more to copy than it contained. Its size alone does not tell, because other partitions
+ * may have used up the leader's limit.
+ */
+function isFarBehind(last: FollowerFetch, next: FollowerFetch | undefined, response: PartitionResponse): boolean {
+  return next !== undefined && response.highWatermark - next.fetchOffset > next.fetchOffset - last.fetchOffset;
+}
+
+function hasRecords({ responses }: FetchResponse): boolean {
+  return responses.some(({ partitions }) => partitions.some(({ records }) => (records?.length ?? 0) > 0));
 }
 
 function whenAborted(signal: AbortSignal): Promise<undefined> {
