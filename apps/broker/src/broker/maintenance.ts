@@ -26,6 +26,7 @@ export interface MaintenanceDependencies {
   readonly store: MetadataStore;
   readonly partitions: PartitionManager;
   readonly peers: PeerRpc;
+  readonly produceLatency: BrokerServices['produceLatency'];
   readonly cleanerMeters: CleanerMeters;
   readonly loggers: Pick<BrokerLoggers, 'logs' | 'cleaner'>;
   readonly clock: Clock;
@@ -96,6 +97,7 @@ function startCompaction(
       logger: loggers.cleaner,
       partitions,
       meters,
+      isCongested: () => dependencies.produceLatency.isCongested,
       confirmSettings,
       othersCompactedOffsets: createCompactionProgress({ nodeId, store, peers, clock }),
     },

@@ -10,7 +10,13 @@ import {
 } from '@streambus/cluster';
 import { type Coordinators, startCoordinators } from '@streambus/coordination';
 import { createProducerIdAllocator, type ProducerIdBlockSource } from '@streambus/coordinator';
-import { type BrokerServices, ClientTelemetry, createBrokerAuthorizer, followLostBrokers } from '@streambus/handlers';
+import {
+  type BrokerServices,
+  ClientTelemetry,
+  createBrokerAuthorizer,
+  followLostBrokers,
+  ProduceLatency,
+} from '@streambus/handlers';
 import { createCompression } from '@streambus/kafka';
 import type { MetadataStore } from '@streambus/metadata';
 import {
@@ -136,6 +142,7 @@ export async function startKernel(
     replicaHandlers: withdrawals?.peerHandlers ?? [],
     peers,
     replicaPositions: createReplicaPositions({ nodeId: config.nodeId, store, partitions, peers, clock }),
+    produceLatency: new ProduceLatency(clock),
     meters: metrics.topics,
     quotas: foundation.quotas,
     telemetry: new ClientTelemetry({ clock, logger: loggers.requests, compression, subscriptions }),

@@ -26,6 +26,7 @@ import { deleteGroupsHandler, describeGroupsHandler, listGroupsHandler } from '.
 import { heartbeatHandler, joinGroupHandler, leaveGroupHandler, syncGroupHandler } from './groups/group-membership.ts';
 import { offsetCommitHandler, offsetDeleteHandler, offsetFetchHandler } from './groups/group-offsets.ts';
 import { txnOffsetCommitHandler } from './groups/transaction-offsets.ts';
+import { BacklogPacer } from './records/backlog-pacer.ts';
 import { deleteRecordsHandler } from './records/delete-records.ts';
 import { fetchHandler } from './records/fetch.ts';
 import { listOffsetsHandler } from './records/list-offsets.ts';
@@ -87,7 +88,7 @@ export function createHandlers(
   const services = { ...broker, authorizer: refusals, hooks: extensions.hooks, shareHooks: extensions.shareHooks };
   const handlers = [
     produceHandler(services),
-    fetchHandler(services),
+    fetchHandler(services, new BacklogPacer(services.clock, services.produceLatency)),
     listOffsetsHandler(services),
     metadataHandler(services),
     offsetCommitHandler(services),

@@ -24,6 +24,7 @@ export { clusterErrorName } from './responses/cluster-errors.ts';
 export { hasRevokingSalt } from './security/revoking-salt.ts';
 export { type DelegationTokens, TokenSecrets } from './services/delegation-tokens.ts';
 export { followLostBrokers } from './services/present-brokers.ts';
+export { ProduceLatency } from './services/produce-latency.ts';
 export type { BrokerServices } from './services/services.ts';
 export { ClientSeries } from './services/telemetry/client-series.ts';
 export { ClientTelemetry } from './services/telemetry/client-telemetry.ts';

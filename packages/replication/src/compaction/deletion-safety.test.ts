@@ -226,3 +226,12 @@ describe('reclaiming space', () => {
     expect(log.segmentCount).toBe(segments);
   });
 });
+
+it.each([
+  [false, 10],
+  [true, 30],
+])('a compaction that should yield (%s) takes %i ms for 10 ms of work', async (yields, durationMs) => {
+  const { clock, compact, duringNextRead } = await createLog('aab|c');
+  duringNextRead(() => delay(clock, 10));
+  expect(await compact({ shouldYield: () => yields })).toMatchObject({ compactedOffset: 3, durationMs });
+});

@@ -15,6 +15,8 @@ const readBytes = 256 * 1024;
 const maxTurnMs = 4;
 /** Number of records between two checks of the clock. */
 const recordsPerLook = 1024;
+/** See {@link CompactOptions.shouldYield}. */
+const restPerWork = 2;
 
 export interface CompactOptions {
   /**
@@ -31,6 +33,8 @@ export interface CompactOptions {
   readonly othersCompactedOffset?: number;
   /** Batches from this offset on stay as they are. Default: no limit. */
   readonly belowOffset?: number;
+  /** While it returns true, the run works a third of the time, in favor of more urgent work. Default: never. */
+  readonly shouldYield?: () => boolean;
   /** Aborts the run, which rejects with the signal's reason. Segments that are finished stay compacted. */
   readonly signal?: AbortSignal;
 }
@@ -71,11 +75,13 @@ export class LogCompactor {
   readonly #rate: ByteRate;
   readonly #signal: AbortSignal;
   readonly #turns: Turns;
+  #workingSinceMs: number;
 
   constructor(parts: LogCompactorDependencies, options: CompactOptions) {
     const nowMs = parts.clock.monotonicMs();
     this.#parts = parts;
     this.#options = options;
+    this.#workingSinceMs = nowMs;
     this.#rate = new ByteRate(options.bytesPerSecond ?? Number.POSITIVE_INFINITY, nowMs);
     this.#signal = options.signal === undefined ? parts.closing : AbortSignal.any([parts.closing, options.signal]);
     this.#turns = createTurns(parts.clock, maxTurnMs, 1);
@@ -213,9 +219,11 @@ export class LogCompactor {
     const signal = this.#signal;
     this.#rate.charge(bytes);
     const nowMs = clock.monotonicMs();
-    const waitMs = this.#rate.availableAtMs(nowMs) - nowMs;
+    const restMs = this.#options.shouldYield?.() === true ? restPerWork * (nowMs - this.#workingSinceMs) : 0;
+    const waitMs = Math.max(this.#rate.availableAtMs(nowMs) - nowMs, Math.floor(restMs));
     if (waitMs > 0) await delay(clock, waitMs, signal);
     else await this.#turns.next();
+    this.#workingSinceMs = clock.monotonicMs();
     signal.throwIfAborted();
   }
 }

@@ -5,6 +5,7 @@ import { openAuthorizer } from '@streambus/security';
 import type { RequestContext } from '@streambus/server';
 import { describe, expect, it } from 'vitest';
 import type { BrokerServices } from '../services/services.ts';
+import { BacklogPacer } from './backlog-pacer.ts';
 import { fetchHandler } from './fetch.ts';
 
 /** A leader without records, whose reads are counted. */
@@ -32,16 +33,20 @@ function fetchOf(
   client: AbortSignal,
   services: Partial<BrokerServices> = {},
   wanted: Partial<Pick<FetchRequest, 'minBytes' | 'maxBytes' | 'maxWaitMs'>> = {},
+  pacer?: BacklogPacer,
 ) {
-  const handler = fetchHandler({
-    clock: createManualClock(),
-    authorizer: openAuthorizer,
-    config: { fetchMaxBytes: 1000, replicaSelectorClass: 'LeaderSelector' },
-    store: { state: { topics: new Map(), topicNamesById: new Map() } },
-    partitions: { lookup: () => ({ kind: 'leading', partition }) },
-    stopping: new AbortController().signal,
-    ...services,
-  } as unknown as BrokerServices);
+  const handler = fetchHandler(
+    {
+      clock: createManualClock(),
+      authorizer: openAuthorizer,
+      config: { fetchMaxBytes: 1000, replicaSelectorClass: 'LeaderSelector' },
+      store: { state: { topics: new Map(), topicNamesById: new Map() } },
+      partitions: { lookup: () => ({ kind: 'leading', partition }) },
+      stopping: new AbortController().signal,
+      ...services,
+    } as unknown as BrokerServices,
+    pacer,
+  );
   const asked = { fetchOffset: 0, currentLeaderEpoch: -1, lastFetchedEpoch: -1, partitionMaxBytes: 100_000_000 };
   const partitions = Array.from({ length: partitionCount }, (_, index) => ({ ...asked, partition: index }));
   const request = {
@@ -105,6 +110,25 @@ it('reads 8 MiB at a time, and more for a client that waits for more', async () 
     return maxBytes / mebibyte;
   };
   expect([await offered(1), await offered(20 * mebibyte)]).toEqual([8, 20]);
+});
+
+it('reads a backlog in small portions only while producers are delayed', async () => {
+  const mebibyte = 1024 * 1024;
+  const producers = { isCongested: false };
+  const pacer = new BacklogPacer(createManualClock(), producers);
+  const offered: number[] = [];
+  const fetch = ({ maxBytes }: { readonly maxBytes: number }) => {
+    offered.push(maxBytes / mebibyte);
+    return { kind: 'records', chunks: [], sizeBytes: maxBytes, highWatermark: 9, logStartOffset: 0 };
+  };
+  const partition = { sizeBytes: 100 * mebibyte, fetch } as unknown as Partition;
+  const services = { config: { fetchMaxBytes: 55 * mebibyte, replicaSelectorClass: 'LeaderSelector' } };
+  const { signal } = new AbortController();
+  for (const isCongested of [false, false, true, false]) {
+    producers.isCongested = isCongested;
+    await fetchOf(partition, 1, signal, services as never, { maxBytes: 50 * mebibyte, maxWaitMs: 0 }, pacer);
+  }
+  expect(offered).toEqual([8, 8, 1, 8]);
 });
 
 it('describes and counts the records of thousands of partitions in several turns', async () => {

@@ -25,6 +25,7 @@ import { memoryBudgetsOf } from '@streambus/settings';
 import { LeaderHints } from '../responses/leader-hints.ts';
 import { noTopicId } from '../responses/topic-id.ts';
 import type { BrokerServices } from '../services/services.ts';
+import type { BacklogPacer } from './backlog-pacer.ts';
 import { catchUpWithElections } from './catch-up.ts';
 import {
   type FetchedPartition,
@@ -76,6 +77,8 @@ interface Requester {
   readonly isCommitted: boolean;
   /** Whether the client's connection can send records directly from files. */
   readonly toSend: boolean;
+  /** Limit on the response, unless `minBytes` is larger. */
+  readonly responseBytes: number;
   mayRead(topic: string): boolean;
   /** See {@link catchUpWithElections}. It runs at most once for a request. */
   catchUp(): Promise<boolean>;
@@ -96,7 +99,7 @@ interface Pass {
 /**
  * Reads record batches. If fewer than `minBytes` are available, it waits for more until `maxWaitMs` has passed.
  */
-export function fetchHandler(services: Services): Handler<typeof apis.fetch> {
+export function fetchHandler(services: Services, pacer?: BacklogPacer): Handler<typeof apis.fetch> {
   const sessions = new FetchSessions(services.clock, services.random, {
     ...fixedSessionLimits,
     maxPartitions: memoryBudgetsOf(services.config).fetchSessionPartitions,
@@ -107,7 +110,7 @@ export function fetchHandler(services: Services): Handler<typeof apis.fetch> {
       const plan = sessions.plan(request, context.apiVersion);
       if (typeof plan === 'string') return { errorCode: errorCode(plan), responses: [] };
       const problem = requestProblem(services, request, context);
-      if (problem === undefined) return fetch(services, plan, request, context);
+      if (problem === undefined) return fetch(services, plan, request, context, pacer);
       const partitions = plan.partitions.map((wanted) => ({ wanted, response: emptyResponse(wanted, problem) }));
       const error = problem === 'UNKNOWN_SERVER_ERROR' ? errorCode(problem) : 0;
       return { errorCode: error, sessionId: plan.sessionId, responses: respond(partitions) };
@@ -136,6 +139,7 @@ async function fetch(
   plan: FetchPlan,
   request: FetchRequest,
   context: RequestContext,
+  pacer: BacklogPacer | undefined,
 ): Promise<FetchResponseInput> {
   const { rackId } = request;
   const readsFromFollowers = context.apiVersion >= readsFromFollowersSince;
@@ -144,8 +148,11 @@ async function fetch(
   const mayRead = (topic: string): boolean => services.authorizer.allows(context, 'read', 'topic', topic);
   let caughtUp: Promise<boolean> | undefined;
   const catchUp = (): Promise<boolean> => (caughtUp ??= catchUpWithElections(services));
-  const requester: Requester = { rackId, reader, isCommitted, toSend: context.sendsFiles === true, mayRead, catchUp };
   const deadlineMs = services.clock.monotonicMs() + Math.max(0, request.maxWaitMs);
+  const paced = pacer?.admit(context.signal, request.maxWaitMs);
+  const responseBytes = paced === undefined ? usualResponseBytes : Math.min(await paced, usualResponseBytes);
+  const toSend = context.sendsFiles === true;
+  const requester: Requester = { rackId, reader, isCommitted, toSend, responseBytes, mayRead, catchUp };
   let hurry: AbortSignal | undefined;
   for (;;) {
     // Looked up each time: after a topic is deleted, its name may belong to another topic.
@@ -169,6 +176,7 @@ async function fetch(
         releaseBuffers(pass);
         return unread;
       }
+      pacer?.charge(context.signal, pass.readable, pass.sizeBytes);
       returnWhenSent(pass, context);
       return {
         sessionId: plan.sessionId,
@@ -255,7 +263,7 @@ async function readWithin(
   { answerMemory, quotas, signal }: RequestContext,
   requester: Requester,
 ): Promise<Pass> {
-  const usefulBytes = Math.max(usualResponseBytes, request.minBytes);
+  const usefulBytes = Math.max(requester.responseBytes, request.minBytes);
   const allowedBytes = Math.min(request.maxBytes, services.config.fetchMaxBytes, usefulBytes);
   const maxBytes = answerMemory.reserve(Math.min(allowedBytes, quotas?.fetchableBytes() ?? allowedBytes));
   const stored: StoredBatches[] = [];

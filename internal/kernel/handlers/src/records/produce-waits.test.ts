@@ -2,13 +2,15 @@ import { errorName } from '@streambus/kafka';
 import { type Partition, PartitionError } from '@streambus/replication';
 import { createManualClock } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
+import { ProduceLatency } from '../services/produce-latency.ts';
 import { PartitionOutcome, ProduceWaits } from './produce-waits.ts';
 
 const stored = { onAcknowledged() {}, whenStored: async () => {} } as unknown as Partition;
 
 function start() {
   const clock = createManualClock();
-  const waits = new ProduceWaits(clock);
+  const latency = new ProduceLatency(clock);
+  const waits = new ProduceWaits(clock, latency);
   const ended: string[] = [];
   function request(name: string, timeoutMs: number, partitions = 1): PartitionOutcome[] {
     const outcomes = Array.from(
@@ -20,7 +22,7 @@ function start() {
     void waits.wait(outcomes, timeoutMs)?.then(() => ended.push(`${name} ${errors()}`));
     return outcomes;
   }
-  return { clock, ended, request };
+  return { clock, latency, ended, request };
 }
 
 it('ends each request at its own deadline, whatever the order of the others', async () => {
@@ -50,4 +52,29 @@ it('keeps the first result of each partition, and no timer once nothing waits', 
   third?.resolve();
   await clock.settle();
   expect([ended, clock.pendingTimers]).toEqual([['one NONE NOT_LEADER_OR_FOLLOWER NONE'], 0]);
+});
+
+const repeat = (length: number, waitMs: number): number[] => Array.from({ length }, () => waitMs);
+
+it.each([
+  ['slow requests after a quick one', true, [2, ...repeat(20, 20)]],
+  ['a small variation', false, [2, ...repeat(50, 14)]],
+  ['a single slow request', false, [2, 80]],
+  ['quick requests after slow ones', false, [2, ...repeat(20, 50), ...repeat(20, 2)]],
+  ['brokers that have always been distant', false, [80, ...repeat(20, 160)]],
+  ['a delay that has lasted for minutes', false, [2, ...repeat(5000, 80)]],
+])('%s: congestion is %s while producers are active', (_, isCongested, waitsMs) => {
+  let nowMs = 0;
+  const { clock, latency, request } = start();
+  clock.monotonicMs = () => nowMs;
+  for (const waitMs of waitsMs) {
+    const [outcome] = request('ended', 1000);
+    nowMs += waitMs;
+    outcome?.resolve();
+  }
+  expect(latency.isCongested).toBe(isCongested);
+  nowMs += 100;
+  expect(latency.isCongested).toBe(false);
+  request('waiting', 1000);
+  expect(latency.isCongested).toBe(isCongested);
 });

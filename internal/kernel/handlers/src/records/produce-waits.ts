@@ -2,6 +2,7 @@ import { type ErrorName, errorCode, type ProduceResponseInput } from '@streambus
 import { partitionErrorName } from '@streambus/partitions';
 import { type AcknowledgementListener, type Partition, PartitionError } from '@streambus/replication';
 import { type Clock, fallbackTo, type Timer } from '@streambus/runtime';
+import type { ProduceLatency } from '../services/produce-latency.ts';
 
 export type PartitionResponse = ProduceResponseInput['responses'][number]['partitionResponses'][number];
 
@@ -90,6 +91,7 @@ export interface WaitingRequest {
   readonly waits: ProduceWaits;
   readonly outcomes: readonly PartitionOutcome[];
   readonly resolve: () => void;
+  readonly sinceMs: number;
   /** The number of outcomes that wait. */
   waiting: number;
   /** On the monotonic clock; Infinity once it has passed. */
@@ -101,12 +103,14 @@ export interface WaitingRequest {
 /** The Produce requests that wait for their partitions, in a linked list. They share one timer. */
 export class ProduceWaits {
   readonly #clock: Clock;
+  readonly #latency: ProduceLatency | undefined;
   #last: WaitingRequest | undefined;
   #timer: Timer | undefined;
   #timerDueMs = Number.POSITIVE_INFINITY;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, latency?: ProduceLatency) {
     this.#clock = clock;
+    this.#latency = latency;
   }
 
   /** Resolves when every outcome is final. @returns undefined if they are already */
@@ -114,9 +118,20 @@ export class ProduceWaits {
     let waiting = 0;
     for (const { isWaiting } of outcomes) if (isWaiting) waiting++;
     if (waiting === 0) return undefined;
-    const deadlineMs = this.#clock.monotonicMs() + Math.max(timeoutMs, 0);
+    this.#latency?.beginWait();
+    const sinceMs = this.#clock.monotonicMs();
+    const deadlineMs = sinceMs + Math.max(timeoutMs, 0);
     return new Promise((resolve) => {
-      const request = { waits: this, outcomes, resolve, waiting, deadlineMs, before: this.#last, after: undefined };
+      const request = {
+        waits: this,
+        outcomes,
+        resolve,
+        sinceMs,
+        waiting,
+        deadlineMs,
+        before: this.#last,
+        after: undefined,
+      };
       if (this.#last !== undefined) this.#last.after = request;
       this.#last = request;
       for (const outcome of outcomes) outcome.request = request;
@@ -133,6 +148,7 @@ export class ProduceWaits {
     request.before = undefined;
     request.after = undefined;
     if (this.#last === undefined) this.#disarm();
+    this.#latency?.endWait(request.sinceMs);
     request.resolve();
   }
 

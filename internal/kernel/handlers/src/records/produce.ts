@@ -32,6 +32,7 @@ type Services = Pick<
   | 'elections'
   | 'partitions'
   | 'session'
+  | 'produceLatency'
   | 'meters'
   | 'transactionVerifier'
   | 'logger'
@@ -78,7 +79,7 @@ const forLeader = { acks: 'leader' } as const;
  */
 export function produceHandler(services: Services): Handler<typeof apis.produce> {
   const order = new AppendOrder();
-  const waits = new ProduceWaits(services.clock);
+  const waits = new ProduceWaits(services.clock, services.produceLatency);
   const ignoredDelays = new IgnoredDelays(services);
   return {
     api: apis.produce,

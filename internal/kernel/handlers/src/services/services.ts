@@ -8,6 +8,7 @@ import type { Authorizer } from '@streambus/security';
 import type { BrokerConfig, BrokerConfigs, LogLevels } from '@streambus/settings';
 import type { DelegationTokens } from './delegation-tokens.ts';
 import type { LostBrokers } from './present-brokers.ts';
+import type { ProduceLatency } from './produce-latency.ts';
 import type { ClientTelemetry } from './telemetry/index.ts';
 import type { TopicMeters } from './topic-meters.ts';
 
@@ -40,6 +41,7 @@ export interface BrokerServices extends Coordinators {
   readonly peers: Pick<PeerRpc, 'call'>;
   /** Positions of replicas on all brokers. */
   readonly replicaPositions: ReplicaPositions;
+  readonly produceLatency: ProduceLatency;
   readonly meters: TopicMeters;
   readonly telemetry: ClientTelemetry;
   /** Aborted when the broker begins to shut down, to end waiting requests. */

@@ -16,6 +16,7 @@ class Log {
   neededOffset = Number.POSITIVE_INFINITY;
   dirtyRatio: number;
   compactedOffset = 0;
+  hasYielded: boolean | undefined;
   readonly #done: string[];
   readonly #outcome: Outcome;
 
@@ -31,7 +32,8 @@ class Log {
     return { fromOffset: 0, endOffset: 10, dirtyBytes: 100, dirtyRatio, ageMs: 0, isDue: dirtyRatio > 0.5 };
   }
 
-  async compact({ belowOffset = 10 }: CompactOptions): Promise<CompactionReport> {
+  async compact({ belowOffset = 10, shouldYield }: CompactOptions): Promise<CompactionReport> {
+    this.hasYielded = shouldYield?.();
     this.#done.push(this.topic);
     if (this.#outcome === 'failed') throw new Error('its records cannot be read');
     if (this.#outcome === 'compacted') {
@@ -43,7 +45,7 @@ class Log {
   }
 }
 
-function start(logs: readonly Log[], confirmSettings = async () => true) {
+function start(logs: readonly Log[], confirmSettings = async () => true, isCongested = false) {
   const clock = createManualClock();
   const meters = createCleanerMeters();
   const stop = startLogCleaner(
@@ -53,6 +55,7 @@ function start(logs: readonly Log[], confirmSettings = async () => true) {
       logger: silentLogger,
       meters,
       confirmSettings,
+      isCongested: () => isCongested,
       partitions: {
         open: () => (logs as unknown as Partition[]).values() as Generator<Partition>,
         neededOffset: (log) => (log as unknown as Log).neededOffset,
@@ -64,6 +67,18 @@ function start(logs: readonly Log[], confirmSettings = async () => true) {
 }
 
 describe('the log cleaner', () => {
+  it.each([
+    ['yields to delayed producers', true, 0.8, true],
+    ['does not yield without congestion', false, 0.8, false],
+    ['does not yield while any log is far behind', true, 0.9, false],
+  ])('%s', async (_, isCongested, otherDirtyRatio, hasYielded) => {
+    const log = new Log('due', 0.6, []);
+    const { clock, stop } = start([log, new Log('other', otherDirtyRatio, [])], undefined, isCongested);
+    await clock.settle();
+    expect(log.hasYielded).toBe(hasYielded);
+    await stop();
+  });
+
   it('compacts nothing while the cleanup policy may be stale', async () => {
     const done: string[] = [];
     let isCurrent = false;

@@ -10,6 +10,9 @@ const retryAfterMs = 5 * 60_000;
 /** Partitions that are checked in one turn of the event loop. */
 const checksPerTurn = 200;
 
+/** If a log has a larger uncompacted part, compaction is falling behind, and no longer yields to producers. */
+const maxYieldingDirtyRatio = 0.8;
+
 export interface LogCleanerOptions {
   /** Delay when no log needs compaction (`log.cleaner.backoff.ms`). */
   readonly backoffMs: number;
@@ -25,6 +28,8 @@ export interface LogCleanerDependencies {
   readonly partitions: Pick<PartitionManager, 'neededOffset' | 'open'>;
   readonly meters: CleanerMeters;
   readonly confirmSettings: ConfirmSettings;
+  /** Whether producers wait longer than usual. Default: never. */
+  readonly isCongested?: () => boolean;
   /** The offset up to which each other replica of a partition is compacted. */
   othersCompactedOffsets(partition: Partition, signal: AbortSignal): Promise<readonly number[]>;
 }
@@ -49,6 +54,7 @@ class LogCleaner {
   readonly #signal: AbortSignal;
   /** Partitions that are not compacted for a while, each with the end of that time. */
   readonly #pausedUntilMs = new WeakMap<Partition, number>();
+  #isBehind = false;
 
   constructor(options: LogCleanerOptions, dependencies: LogCleanerDependencies, signal: AbortSignal) {
     this.#options = options;
@@ -84,6 +90,7 @@ class LogCleaner {
       due.push({ partition, dirtyRatio: backlog.dirtyRatio });
     }
     meters.maxDirtyRatio = maxDirtyRatio;
+    this.#isBehind = due.some(({ dirtyRatio }) => dirtyRatio > maxYieldingDirtyRatio);
     return due.sort((a, b) => b.dirtyRatio - a.dirtyRatio).map(({ partition }) => partition);
   }
 
@@ -106,6 +113,7 @@ class LogCleaner {
         bytesPerSecond,
         signal,
         belowOffset,
+        shouldYield: () => !this.#isBehind && this.#dependencies.isCongested?.() === true,
         ...(others.length > 0 && { othersCompactedOffset: Math.min(...others) }),
       });
       if (report === undefined) return;
