@@ -25,8 +25,6 @@ export class LogSyncer {
   readonly #onFailed: (error: LogError) => void;
   /** Segments that were written to since their last sync, oldest first. */
   readonly #unsynced = new Set<Segment>();
-  /** A member of the set, so that most writes need not look into it. */
-  #lastUnsynced: Segment | undefined;
   #running: Promise<void> | undefined;
   #timer: Timer | undefined;
   /** Set from the first unwritten byte until all are written. */
@@ -48,9 +46,7 @@ export class LogSyncer {
   }
 
   noteWritten(segment: Segment): void {
-    if (segment === this.#lastUnsynced) return;
     this.#unsynced.add(segment);
-    this.#lastUnsynced = segment;
   }
 
   /** Writes the unwritten bytes of segments after a delay, unless a sync or another write does it first. */
@@ -88,7 +84,6 @@ export class LogSyncer {
 
   /** Forgets segments that are no longer part of the log. */
   forget(segments: readonly Segment[]): void {
-    this.#lastUnsynced = undefined;
     for (const segment of segments) {
       this.#unsynced.delete(segment);
       segment.unwritten?.release();
@@ -180,7 +175,6 @@ export class LogSyncer {
     const { last } = this.#state.segments;
     const unsynced = [...this.#unsynced];
     this.#unsynced.clear();
-    this.#lastUnsynced = undefined;
     const startedMs = this.#context.clock.monotonicMs();
     try {
       for (const segment of unsynced) await this.#syncSegment(segment);

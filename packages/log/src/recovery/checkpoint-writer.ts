@@ -23,9 +23,6 @@ export class CheckpointWriter {
   #invalidations = 0;
   #coveredInvalidations = 0;
   #saved: SavedCheckpoint | undefined;
-  /** Copies from the saved checkpoint, which every write needs. */
-  #savedOrder: boolean | undefined;
-  #savedLastBaseOffset: number | undefined;
   /** The checksum of the checkpoint that was there when the log was opened. A valid closing mark refers to it. */
   #foundChecksum: string | undefined;
 
@@ -33,7 +30,7 @@ export class CheckpointWriter {
   constructor(context: LogContext, state: LogState, saved: SavedCheckpoint | undefined) {
     this.#context = context;
     this.#state = state;
-    if (saved !== undefined) this.#setSaved(saved);
+    this.#saved = saved;
     this.#savedDurableBytes = -(saved?.bytesAfter ?? 0);
     this.#foundChecksum = saved?.checksum;
   }
@@ -63,7 +60,7 @@ export class CheckpointWriter {
    * none.
    */
   get savedOrder(): boolean | undefined {
-    return this.#savedOrder;
+    return this.#saved?.checkpoint.syncedInOrder;
   }
 
   /**
@@ -71,7 +68,7 @@ export class CheckpointWriter {
    * reports damage.
    */
   names({ baseOffset }: SegmentSummary): boolean {
-    return this.#savedLastBaseOffset === baseOffset;
+    return this.#saved?.checkpoint.segments.at(-1)?.baseOffset === baseOffset;
   }
 
   /** Saves the state of the log at the time when the save starts, which is not before this call. */
@@ -146,13 +143,7 @@ export class CheckpointWriter {
     this.#context.directoryState.mayBeUnsynced = false;
     this.#coveredInvalidations = invalidations;
     this.#savedDurableBytes = durableBytes;
-    this.#setSaved({ checkpoint, checksum });
-  }
-
-  #setSaved(saved: SavedCheckpoint): void {
-    this.#saved = saved;
-    this.#savedOrder = saved.checkpoint.syncedInOrder;
-    this.#savedLastBaseOffset = saved.checkpoint.segments.at(-1)?.baseOffset;
+    this.#saved = { checkpoint, checksum };
   }
 
   #snapshot(): Checkpoint {

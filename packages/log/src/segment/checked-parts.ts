@@ -14,12 +14,11 @@ interface Part {
  */
 export class CheckedParts {
   #parts: Part[] = [];
-  #last: Part | undefined;
 
   /** @param from - the start of a frame */
   add(from: number, to: number): void {
     if (from >= to) return;
-    const last = this.#last;
+    const last = this.#parts.at(-1);
     // Appends and sequential readers continue the last part.
     if (last !== undefined && last.to === from) {
       last.to = to;
@@ -33,7 +32,6 @@ export class CheckedParts {
     };
     this.#parts = [...this.#parts.filter(isApart), merged].sort((one, other) => one.from - other.from);
     if (this.#parts.length > maxParts) this.#forgetShortest();
-    this.#last = this.#parts.at(-1);
   }
 
   /** The end of the part that contains a position; the position itself if it was not checked. */
@@ -44,8 +42,8 @@ export class CheckedParts {
   /** Forgets everything from a position on. */
   cut(position: number): void {
     this.#parts = this.#parts.filter(({ from }) => from < position);
-    this.#last = this.#parts.at(-1);
-    if (this.#last !== undefined) this.#last.to = Math.min(this.#last.to, position);
+    const last = this.#parts.at(-1);
+    if (last !== undefined) last.to = Math.min(last.to, position);
   }
 
   #forgetShortest(): void {

@@ -4,12 +4,9 @@ import type { Segment } from './segment.ts';
 /** The segments of a log, oldest first. */
 export class SegmentList {
   #segments: Segment[];
-  /** Every write needs it. */
-  #last: Segment | undefined;
 
   constructor(segments: Segment[]) {
     this.#segments = segments;
-    this.#last = segments.at(-1);
   }
 
   get length(): number {
@@ -21,7 +18,7 @@ export class SegmentList {
   }
 
   get last(): Segment | undefined {
-    return this.#last;
+    return this.#segments.at(-1);
   }
 
   get sizeBytes(): number {
@@ -35,7 +32,6 @@ export class SegmentList {
   add(segment: Segment): void {
     assert(segment.baseOffset >= (this.last?.endOffset ?? 0), () => `segment ${segment.baseOffset} out of order`);
     this.#segments.push(segment);
-    this.#last = segment;
   }
 
   /** The first segment that ends after `offset`. It contains the offset unless there is a gap. */
@@ -55,22 +51,21 @@ export class SegmentList {
     const first = this.#segments.indexOf(replaced[0] as Segment);
     assert(first >= 0, () => `segment ${segment.baseOffset} replaces none`);
     this.#segments = this.#segments.toSpliced(first, replaced.length, segment);
-    this.#noteRemoved([...replaced]);
+    markRemoved([...replaced]);
   }
 
   removeFirst(count: number): Segment[] {
-    return this.#noteRemoved(this.#segments.splice(0, count));
+    return markRemoved(this.#segments.splice(0, count));
   }
 
   removeLastWhile(test: (segment: Segment) => boolean): Segment[] {
     let kept = this.#segments.length;
     while (kept > 0 && test(this.#segments[kept - 1] as Segment)) kept--;
-    return this.#noteRemoved(this.#segments.splice(kept));
+    return markRemoved(this.#segments.splice(kept));
   }
+}
 
-  #noteRemoved(segments: Segment[]): Segment[] {
-    this.#last = this.#segments.at(-1);
-    for (const segment of segments) segment.removed = true;
-    return segments;
-  }
+function markRemoved(segments: Segment[]): Segment[] {
+  for (const segment of segments) segment.removed = true;
+  return segments;
 }

@@ -21,9 +21,6 @@ export interface TailFrame {
   readonly maxTimestampMs: number;
 }
 
-/** The queue of all idle logs. An empty array for each would survive until the log's next write, and be promoted. */
-const noFrames: TailFrame[] = [];
-
 /**
  * The end of the log in memory: the queued frames, and the last written frames within the memory limits, for readers
  * at the end of the log.
@@ -36,9 +33,7 @@ export class LogTail implements MemoryHolder {
   readonly #budget: MemoryBudget;
   /** All frames: the written ones, then the queued ones. */
   readonly #index = new TailIndex();
-  #queue = noFrames;
-  #waitingBytes = 0;
-  #writtenBytes = 0;
+  #queue: TailFrame[] = [];
   /** Number of queued frames that are being written. */
   #inFlight = 0;
   #coveredFrom: number;
@@ -58,7 +53,7 @@ export class LogTail implements MemoryHolder {
   }
 
   get waitingBytes(): number {
-    return this.#waitingBytes;
+    return this.#memory.end - this.#index.position(this.#writtenFrames);
   }
 
   get waitingFrames(): number {
@@ -75,10 +70,7 @@ export class LogTail implements MemoryHolder {
   push(frame: AppendFrame, sizeBytes: number): void {
     const { firstOffset, nextOffset, maxTimestampMs } = frame;
     const chunks = this.#memory.store(frame.chunks, sizeBytes);
-    const queued = { chunks, sizeBytes, firstOffset, nextOffset, maxTimestampMs };
-    if (this.#queue.length === 0) this.#queue = [queued];
-    else this.#queue.push(queued);
-    this.#waitingBytes += sizeBytes;
+    this.#queue.push({ chunks, sizeBytes, firstOffset, nextOffset, maxTimestampMs });
     this.#index.push(firstOffset, nextOffset, this.#memory.end);
   }
 
@@ -96,11 +88,9 @@ export class LogTail implements MemoryHolder {
   markWritten(): void {
     const count = this.#inFlight;
     this.#inFlight = 0;
-    let bytes = 0;
-    for (let index = 0; index < count; index++) bytes += this.waitingFrame(index).sizeBytes;
-    this.#queue = count === this.#queue.length ? noFrames : this.#queue.slice(count);
-    this.#waitingBytes -= bytes;
-    this.#writtenBytes += bytes;
+    const first = this.#writtenFrames;
+    const bytes = this.#index.position(first + count) - this.#index.position(first);
+    this.#queue = this.#queue.slice(count);
     this.#budget.charge(this, bytes);
     if (this.#writtenBytes > this.#maxWrittenBytes) this.shrink(this.#writtenBytes - this.#maxWrittenBytes);
   }
@@ -113,8 +103,7 @@ export class LogTail implements MemoryHolder {
   dropWaiting(): number | undefined {
     const kept = this.#writtenFrames + this.#inFlight;
     const position = this.#index.position(kept);
-    this.#queue = this.#queue.slice(0, this.#inFlight);
-    this.#waitingBytes -= this.#memory.end - position;
+    this.#queue.length = this.#inFlight;
     this.#index.keepFirst(kept);
     this.#memory.releaseFrom(position);
     return this.#queue.at(-1)?.nextOffset;
@@ -169,12 +158,15 @@ export class LogTail implements MemoryHolder {
     return this.#index.length - this.#queue.length;
   }
 
+  get #writtenBytes(): number {
+    return this.#index.position(this.#writtenFrames) - this.#index.position(0);
+  }
+
   #evict(count: number): void {
     const position = this.#index.position(count);
     const freed = position - this.#index.position(0);
     if (count > 0) this.#coveredFrom = this.#index.nextOffset(count - 1);
     this.#index.removeFirst(count);
-    this.#writtenBytes -= freed;
     this.#memory.releaseBefore(position);
     if (freed > 0) this.#budget.charge(this, -freed);
   }
