@@ -339,7 +339,7 @@ export class Producer {
     const nowMs = this.#link.ports.clock.monotonicMs();
     for (const [batch, response] of responses) this.#core.handleResponse(batch, response, nowMs);
     this.#run();
-    if (this.#core.noteDelivered(request)) this.#loop.schedule();
+    if (this.#core.noteDelivered(request, nowMs)) this.#loop.schedule();
   }
 
   async #identify(): Promise<void> {

@@ -154,7 +154,7 @@ it.each([
 
 describe('records of concurrent callers', () => {
   /** Sends a first wave of records to three brokers, of which the first responds. Then one more record is queued. */
-  function start(records: number, valueBytes = 10) {
+  function start(records: number, valueBytes = 10, respondedMs = 1) {
     const roomy = { maxBatchBytes: 1_000_000, maxBufferedBytes: 100_000_000, timeoutMs: 5000 };
     const leaders = { leaderOf: (_: string, partition: number) => ({ id: partition % 3, epoch: 0 }) };
     const core = new ProducerCore<number>(roomy, leaders, createSeededRandom(1));
@@ -163,13 +163,13 @@ describe('records of concurrent callers', () => {
       core.append('orders', partition, { value: new Uint8Array(valueBytes), timestamp: 0 }, partition, nowMs);
     const respond = (request: ProduceAction<number>): boolean => {
       core.endRequest(request.broker);
-      for (const batch of request.batches) core.handleResponse(batch, { baseOffset: 0, appendTimeMs: -1 }, 1);
-      return core.noteDelivered(request);
+      for (const batch of request.batches) core.handleResponse(batch, { baseOffset: 0, appendTimeMs: -1 }, respondedMs);
+      return core.noteDelivered(request, respondedMs);
     };
     for (let record = 0; record < records; record++) append(record % 3, 0);
     const [first, ...others] = core.plan(0).requests;
     if (first !== undefined) respond(first);
-    append(0, 1);
+    append(0, respondedMs);
     return { core, others, append, respond };
   }
 
@@ -187,6 +187,15 @@ describe('records of concurrent callers', () => {
     expect(core.plan(10).requests).toHaveLength(1);
     append(3, 11);
     expect(core.plan(11).requests).toHaveLength(1);
+  });
+
+  it.each([
+    [8, 24],
+    [40, 50],
+  ])('wait longer if the first response took %i ms: until %i ms', (respondedMs, endMs) => {
+    const { core } = start(6, 10, respondedMs);
+    expect(core.plan(endMs - 1)).toMatchObject({ requests: [], wakeAtMs: endMs });
+    expect(core.plan(endMs).requests).toHaveLength(1);
   });
 
   it('do not wait under light load, with much data, or for a flush', () => {

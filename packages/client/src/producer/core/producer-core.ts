@@ -296,8 +296,8 @@ export class ProducerCore<Receipt> {
    *
    * @returns whether queued records may be sent now
    */
-  noteDelivered(request: ProduceAction<Receipt>): boolean {
-    return this.#wave.answered(request) && this.#ready.size > 0;
+  noteDelivered(request: ProduceAction<Receipt>, nowMs: number): boolean {
+    return this.#wave.answered(request, nowMs) && this.#ready.size > 0;
   }
 
   /** Lets the next plan send the queued records, because a flush waits for them. */
