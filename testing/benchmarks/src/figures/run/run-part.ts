@@ -6,7 +6,7 @@ import { runOrThrow } from '@streambus-testing/harness';
 import { type PartName, parts } from './parts.ts';
 
 const program = fileURLToPath(new URL('./part-program.ts', import.meta.url));
-const clientDirectory = fileURLToPath(new URL('../../../../packages/client', import.meta.url));
+const clientDirectory = fileURLToPath(new URL('../../../../../packages/client', import.meta.url));
 const clientBundle = `${clientDirectory}/dist/bundle/index.cjs`;
 const cleanUpTimeoutMs = 30_000;
 

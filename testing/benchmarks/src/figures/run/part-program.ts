@@ -1,8 +1,8 @@
 /* node part-program.ts PART RESULT_FILE: measures one part, and replaces it in the file. */
 import { makeTemporaryDirectory, runOrThrow } from '@streambus-testing/harness';
+import { Recorder } from '../recorder.ts';
+import { type PartResult, readResults, writeResults } from '../results.ts';
 import { type PartName, parts } from './parts.ts';
-import { Recorder } from './recorder.ts';
-import { type PartResult, readResults, writeResults } from './results.ts';
 
 const [name, file] = process.argv.slice(2) as [PartName, string];
 const results = readResults(file);

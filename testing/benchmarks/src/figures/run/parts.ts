@@ -1,0 +1,16 @@
+/** The parts in the order in which they run. One that exceeds its time limit is stopped, and counts as failed. */
+export const parts = {
+  callers: { limitMinutes: 8, load: () => import('../parts/callers.ts') },
+  jobs: { limitMinutes: 6, load: () => import('../parts/jobs.ts') },
+  sustained: { limitMinutes: 22, load: () => import('../parts/sustained.ts') },
+  kafka: { limitMinutes: 8, load: () => import('../parts/kafka.ts') },
+  client: { limitMinutes: 5, load: () => import('../parts/client.ts') },
+  store: { limitMinutes: 5, load: () => import('../parts/store.ts') },
+  transport: { limitMinutes: 3, load: () => import('../parts/transport.ts') },
+  start: { limitMinutes: 4, load: () => import('../parts/start.ts') },
+  'sick-broker': { limitMinutes: 9, load: () => import('../parts/sick-broker.ts') },
+} as const;
+
+export type PartName = keyof typeof parts;
+
+export const partNames = Object.keys(parts) as readonly PartName[];
