@@ -61,7 +61,7 @@ await misuse('@streambus/kafka', {
       isBytes murmur2 createRecordCursor decodeRecords headersOf recordSection decodeTransactionMarker encodeTransactionMarker
       validateBatch checkRecords inspectRecords findTimestamp committedBatchOf emptyBatchOf encodeEmptyBatch retainRecords
       retainRecordsInSteps maxUnpackedBytes skipSchemaIdsRecord createCompression().load()`,
-    [reasons.brokerPart]: `stampBatch stampProducer stampAppendTime stampMaxTimestamp CommittedFilter TransactionTracker
+    [reasons.brokerPart]: `stampBatch stampProducer stampAppendTime stampMaxTimestamp CommittedFilter TransactionTracker HeaderReader
       createCompression().loaded createRecordProcessor() createProtocolClient()`,
   },
 });
