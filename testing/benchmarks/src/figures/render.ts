@@ -13,7 +13,7 @@ export function formatRounds(values: readonly number[]): string {
   return values.length === 1 ? `${middle}` : `${middle} (${lowest}–${highest})`;
 }
 
-function readRow(results: Results, { comparison, figure, peer }: Row, table?: Table) {
+export function readRow(results: Results, { comparison, figure, peer }: Row, table?: Table) {
   const valuesOf = (system = ''): number[] =>
     (findComparison(results, comparison)[system] ?? []).map(({ [figure]: value }) => {
       if (typeof value !== 'number') throw new Error(`a round of ${system} in ${comparison} has no ${figure}`);
@@ -50,7 +50,7 @@ export function renderSlower(results: Results, tables: readonly Table[]): string
 }
 
 /** Pads a Markdown table as the formatter does. All columns but the first are aligned to the right. */
-function formatTable(headings: readonly string[], rows: readonly (readonly string[])[]): string {
+export function formatTable(headings: readonly string[], rows: readonly (readonly string[])[]): string {
   const widths = headings.map((heading, column) =>
     Math.max(heading.length, ...rows.map((row) => row[column]?.length ?? 0)),
   );

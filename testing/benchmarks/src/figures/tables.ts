@@ -136,3 +136,27 @@ export const tables = {
     rows: [row('seconds 3 to 7 beside the warm rate, records/s', 'new-brokers')],
   },
 } satisfies Record<string, Table>;
+
+/** The ratios in the repository's README. */
+export const headlines: readonly Row[] = [
+  row('jobs per second, beside BullMQ with a Redis that also syncs every write', 'jobs-plain', 'perSecond', 'bullmq'),
+  row(
+    'records per second of 50 callers in 12 partitions, beside 12 synced NATS streams',
+    'callers-12',
+    'perSecond',
+    'nats',
+  ),
+  row('records per second of three brokers, beside Apache Kafka set to sync', 'maximum', 'perSecond', 'kafka'),
+  row(
+    'records per second of one broker, beside Apache Kafka, which by default does not sync',
+    'tools-default',
+    'produced',
+    'kafka',
+  ),
+  row(
+    "p99 latency of a rolling restart's worst second, beside Apache Kafka set to sync",
+    'restart',
+    'worstP99Ms',
+    'kafka',
+  ),
+];

@@ -1,5 +1,6 @@
 import { median } from '../statistics.ts';
 import { formatNumber, printTable } from '../table.ts';
+import { drawPanels } from './chart.ts';
 import type { Result } from './measure.ts';
 import type { Second } from './producer.ts';
 
@@ -37,59 +38,12 @@ export function printSummary(results: readonly Result[]): void {
   }
 }
 
-const [width, left, right, panelHeight, panelGap, lineHeight] = [880, 72, 24, 180, 64, 20];
-/** Blue and orange differ for color-blind readers too. */
-const colors = ['#2f81f7', '#e0730b', '#2da44e', '#bf5af2'];
-/** The chart has its own background, because the page around it need not follow the system's theme. */
-const style = `text { font: 13px sans-serif; fill: #1f2328 } rect { fill: #fff } line { stroke: #d1d9e0 }
-@media (prefers-color-scheme: dark) { text { fill: #e6edf3 } rect { fill: #0d1117 } line { stroke: #3d444d } }`;
-const panels: readonly (readonly [string, keyof Second])[] = [
-  ['p99 latency of each second', 'p99Ms'],
-  ['Worst latency of each second', 'worstMs'],
-];
-
-/** Returns an SVG document with the latencies over time, on a logarithmic scale. */
+/** Returns an SVG document with the latencies over time. */
 export function drawChart(results: readonly Result[]): string {
-  const all = results.flatMap(({ seconds }) => seconds);
-  const lowest = Math.floor(Math.log10(Math.max(1, Math.min(...all.map(({ p99Ms }) => p99Ms)))));
-  const highest = Math.max(lowest + 1, Math.ceil(Math.log10(Math.max(...all.map(({ worstMs }) => worstMs)))));
-  const duration = Math.max(...results.map(({ seconds }) => seconds.length));
-  const tickSeconds = [1, 5, 10, 30, 60, 120, 300, 600].find((step) => duration / step <= 12) ?? 3600;
-  const x = (second: number): number => left + (second / duration) * (width - left - right);
-  const text = (atX: number, atY: number, content: string, anchor = 'start'): string =>
-    `<text x="${atX}" y="${atY}" text-anchor="${anchor}">${content}</text>`;
-  const curve = (index: number, points: string, strokeWidth: number): string =>
-    `<polyline fill="none" stroke="${colors[index % colors.length]}" stroke-width="${strokeWidth}" stroke-linejoin="round" points="${points}"/>`;
-
-  const parts = results.flatMap((result, index) => {
-    const y = (index + 1) * lineHeight;
-    return [curve(index, `${left},${y} ${left + 24},${y}`, 3), text(left + 32, y + 4, describe(result))];
-  });
-  let bottom = (results.length - 1) * lineHeight;
-  for (const [title, figure] of panels) {
-    bottom += panelGap + panelHeight;
-    const y = (ms: number): number =>
-      bottom - (Math.max(0, Math.log10(ms) - lowest) / (highest - lowest)) * panelHeight;
-    parts.push(text(left, bottom - panelHeight - 12, title));
-    for (let power = lowest; power <= highest; power++) {
-      const ms = 10 ** power;
-      parts.push(`<line x1="${left}" x2="${x(duration)}" y1="${y(ms)}" y2="${y(ms)}"/>`);
-      parts.push(text(left - 8, y(ms) + 4, ms < 1000 ? `${ms} ms` : `${ms / 1000} s`, 'end'));
-    }
-    for (let second = 0; second <= duration; second += tickSeconds)
-      parts.push(
-        text(x(second), bottom + lineHeight, tickSeconds < 60 ? `${second} s` : `${second / 60} min`, 'middle'),
-      );
-    for (const [index, { seconds }] of results.entries()) {
-      const points = seconds.map((one, second) => `${x(second).toFixed(1)},${y(one[figure]).toFixed(1)}`);
-      parts.push(curve(index, points.join(' '), 1));
-    }
-  }
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${bottom + 2 * lineHeight}" role="img">
-<title>Produce latency under sustained load</title>
-<style>${style}</style>
-<rect width="100%" height="100%"/>
-${parts.join('\n')}
-</svg>
-`;
+  const curvesOf = (figure: keyof Second): number[][] =>
+    results.map(({ seconds }) => seconds.map((one) => one[figure]));
+  return drawPanels(results.map(describe), [
+    { title: 'p99 latency of each second', curves: curvesOf('p99Ms') },
+    { title: 'Worst latency of each second', curves: curvesOf('worstMs') },
+  ]);
 }

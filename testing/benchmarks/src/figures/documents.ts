@@ -1,0 +1,56 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { drawDisruptions } from './chart.ts';
+import { formatRounds, formatTable, readRow, renderSlower, renderTable } from './render.ts';
+import type { Results } from './results.ts';
+import { headlines, rates, tables } from './tables.ts';
+
+const root = join(import.meta.dirname, '../../../..');
+const pages = [
+  'README.md',
+  'docs/reference/benchmarks.md',
+  'packages/raft-node/README.md',
+  'packages/transport/README.md',
+];
+const block = /(?<=<!-- figures: (\S+) -->\n).*?(?=<!-- end of figures -->)/gs;
+
+/** Returns the content that each file with figures should have, by its absolute path. */
+export function renderDocuments(results: Results): Map<string, string> {
+  const blocks = new Map([
+    ...Object.entries(tables).map(([name, table]) => [name, renderTable(results, table)] as const),
+    ['setup', renderSetup(results)],
+    ['headlines', renderHeadlines(results)],
+    ['slower', renderSlower(results, Object.values(tables))],
+  ]);
+  const fill = (_content: string, name: string): string => {
+    if (!blocks.has(name)) throw new Error(`there are no figures named ${name}`);
+    return `\n${blocks.get(name)}\n\n`;
+  };
+  const documents = new Map([[join(root, 'docs/images/sustained.svg'), drawDisruptions(results)]]);
+  for (const path of pages.map((page) => join(root, page)))
+    documents.set(path, readFileSync(path, 'utf8').replace(block, fill));
+  return documents;
+}
+
+function renderSetup({ machine, parts }: Results): string {
+  const all = Object.values(parts);
+  const list = (texts: readonly string[]): string => [...new Set(texts)].join(', ');
+  const unsteady = all.flatMap(({ warmUps }) => Object.keys(warmUps).filter((name) => !warmUps[name]?.isSteady));
+  return [
+    `- Commit: ${list(all.map(({ commit }) => `\`${commit}\``))}, measured on ${list(all.map(({ startedAt }) => startedAt.slice(0, 10)))}.`,
+    `- Machine: ${machine.system}, ${machine.cores} cores (${machine.processor}), ${machine.memoryGiB} GiB.`,
+    `- Versions: ${list(all.flatMap(({ versions }) => Object.entries(versions).map((entry) => entry.join(' '))))}.`,
+    ...(unsteady.length === 0 ? [] : [`- Still getting faster at the warm-up's time limit: ${list(unsteady)}.`]),
+  ].join('\n');
+}
+
+function renderHeadlines(results: Results): string {
+  const rows = headlines.map((row) => [
+    row.label,
+    `${formatRounds(readRow(results, row).ratios)} times as ${rates.has(row.figure) ? 'many' : 'long'}`,
+  ]);
+  return formatTable(
+    [`on ${results.machine.cores} cores that clients and servers share`, 'StreamBus: median (range)'],
+    rows,
+  );
+}
