@@ -1512,9 +1512,6 @@ importers:
       '@streambus/runtime':
         specifier: workspace:^
         version: link:../../packages/runtime
-      '@streambus/schemas':
-        specifier: workspace:^
-        version: link:../../packages/schemas
       '@streambus/transport':
         specifier: workspace:^
         version: link:../../packages/transport
@@ -1540,12 +1537,6 @@ importers:
       '@types/pg':
         specifier: ^8.23.1
         version: 8.23.1
-      ajv:
-        specifier: ^8.20.0
-        version: 8.20.0
-      avsc:
-        specifier: ^5.7.9
-        version: 5.7.9
       bullmq:
         specifier: ^6.7.12
         version: 6.7.12(ioredis@6.2.0(supports-color@7.2.0))(pg@8.23.1)
@@ -1561,9 +1552,6 @@ importers:
       pg-boss:
         specifier: ^12.40.0
         version: 12.40.0(@opentelemetry/api@1.10.0)
-      protobufjs:
-        specifier: ^8.8.1
-        version: 8.8.1
 
   testing/checks/chaos:
     dependencies:

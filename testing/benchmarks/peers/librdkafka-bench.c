@@ -3,27 +3,23 @@
  *
  *   librdkafka-bench produce BOOTSTRAP TOPIC RECORD_BYTES DURATION_MS   as fast as it can, acks=all
  *   librdkafka-bench paced   BOOTSTRAP TOPIC RECORD_BYTES DURATION_MS   RECORDS_PER_SECOND (default 1000), acks=all, idempotent
- *   librdkafka-bench through BOOTSTRAP TOPIC RECORD_BYTES DURATION_MS   the same without linger, read by the same process
  *   librdkafka-bench sustain BOOTSTRAP TOPIC RECORD_BYTES DURATION_MS   like paced (0 for no limit), but prints a line for each second
  *   librdkafka-bench fill    BOOTSTRAP TOPIC RECORD_BYTES BYTES         so many bytes, in batches of 64 KiB
  *   librdkafka-bench consume BOOTSTRAP TOPIC RECORDS DURATION_MS        from the beginning, until RECORDS were read
- *   librdkafka-bench reread  BOOTSTRAP TOPIC RECORDS DURATION_MS        the same, after an unmeasured pass of at most half that time
  *   librdkafka-bench tail    BOOTSTRAP TOPIC RECORDS DURATION_MS        from the end, until RECORDS were read
  *   librdkafka-bench version                                            prints the version of librdkafka
  *
- * A number of partitions may follow: records go to each of them in turn, and come from all of them. Default: 1. For `paced`, `through` and `sustain`
+ * A number of partitions may follow: records go to each of them in turn, and come from all of them. Default: 1. For `paced` and `sustain`
  * the records per second may follow it.
  *
  * CLIENT_PROPERTIES in the environment has further properties of librdkafka, `key=value`, one on each line. They override those of the mode.
  * With `enable.partition.eof=true`, a consumer also ends when it has reached the end of each partition.
- * RECORD_VALUES names a file from which `produce` and `paced` cut their values in turn. Without it, all bytes of a value are the same.
  *
  * librdkafka sends a request for each partition. Without idempotence it has any number of them in flight, and Apache Kafka handles one of a connection
  * at a time, so that they queue for seconds at a thousand records per second. An idempotent producer has at most five in flight, and larger batches.
  */
 #include <librdkafka/rdkafka.h>
 #include <math.h>
-#include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -31,7 +27,6 @@
 #include <time.h>
 
 #define MAX_SAMPLES 4000000
-#define MAX_VALUES 10000
 
 static double samples[MAX_SAMPLES];
 static size_t sample_count;
@@ -39,10 +34,6 @@ static size_t delivered;
 static size_t failed;
 static int partitions = 1;
 static double records_per_second = 1000;
-/* What a reader beside the producer has read: from the time in the first bytes of a record, in milliseconds. */
-static double read_samples[MAX_SAMPLES];
-static volatile size_t read_count;
-static volatile int reading_ends;
 
 static double now_ms(void) {
   struct timespec time;
@@ -117,78 +108,31 @@ static void give(rd_kafka_t *client, const char *topic, int partition, void *val
   give_planned(client, topic, partition, NULL, value, record_bytes, 0);
 }
 
-static void *read_along(void *reader) {
-  while (!reading_ends) {
-    rd_kafka_message_t *message = rd_kafka_consumer_poll(reader, 100);
-    if (message == NULL) continue;
-    if (message->err) die("read", rd_kafka_message_errstr(message));
-    double sent;
-    memcpy(&sent, message->payload, sizeof sent);
-    if (read_count < MAX_SAMPLES) read_samples[read_count] = now_ms() - sent;
-    read_count++;
-    rd_kafka_message_destroy(message);
-  }
-  return NULL;
-}
-
-/* Returns the values that a producer sends in turn, and sets their number. */
-static char *load_values(size_t record_bytes, size_t *count) {
-  const char *path = getenv("RECORD_VALUES");
-  *count = path == NULL ? 1 : MAX_VALUES;
-  char *values = malloc(*count * record_bytes);
-  if (values == NULL) die("malloc", "no memory");
-  if (path == NULL) return memset(values, 'x', record_bytes);
-  FILE *file = fopen(path, "rb");
-  if (file == NULL) die(path, "cannot be opened");
-  *count = fread(values, record_bytes, *count, file);
-  if (*count == 0) die(path, "is shorter than a record");
-  fclose(file);
-  return values;
-}
-
-/* interval_ms: between two records; 0 for none. reader: NULL for none; records have 8 bytes or more for one. */
-static int produce(rd_kafka_t *client, const char *topic, size_t record_bytes, double duration_ms, double interval_ms,
-                   rd_kafka_t *reader) {
-  size_t value_count;
-  char *values = load_values(record_bytes, &value_count);
+/* interval_ms: between two records; 0 for none. */
+static int produce(rd_kafka_t *client, const char *topic, size_t record_bytes, double duration_ms, double interval_ms) {
+  char *value = malloc(record_bytes);
+  if (value == NULL) die("malloc", "no memory");
+  memset(value, 'x', record_bytes);
   /* The first records find the brokers and the partitions' leaders: the clock starts after them. They stay in the topic, so a reader meets them. */
-  for (int partition = 0; partition < partitions; partition++) give(client, topic, partition, values, record_bytes);
+  for (int partition = 0; partition < partitions; partition++) give(client, topic, partition, value, record_bytes);
   rd_kafka_flush(client, 30000);
-  pthread_t thread;
-  if (reader != NULL) {
-    pthread_create(&thread, NULL, read_along, reader);
-    while (read_count < (size_t)partitions) rd_kafka_poll(client, 1);
-    read_count = delivered = 0;
-  }
   sample_count = 0;
   double started = now_ms(), processor = processor_ms();
   for (size_t count = 0; now_ms() - started < duration_ms; count++) {
     /* Who is late is late: the next records are not put off. */
     while (now_ms() - started < (double)count * interval_ms) rd_kafka_poll(client, 1);
-    char *value = values + count % value_count * record_bytes;
-    if (reader != NULL) {
-      double sent = now_ms();
-      memcpy(value, &sent, sizeof sent);
-    }
     give(client, topic, (int)(count % (size_t)partitions), value, record_bytes);
     rd_kafka_poll(client, 0);
   }
   rd_kafka_flush(client, 30000);
   double elapsed = now_ms() - started;
   processor = processor_ms() - processor;
-  if (reader != NULL) {
-    while (read_count < delivered) rd_kafka_poll(client, 1);
-    reading_ends = 1;
-    pthread_join(thread, NULL);
-    qsort(read_samples, read_count, sizeof *read_samples, ascending);
-  }
   qsort(samples, sample_count, sizeof *samples, ascending);
   printf("{\"records\":%zu,\"failed\":%zu,\"elapsedMs\":%.3f,\"processorMs\":%.3f,\"p50Ms\":%.3f,\"p99Ms\":%.3f,"
-         "\"p999Ms\":%.3f,\"readP50Ms\":%.3f,\"readP99Ms\":%.3f}\n",
+         "\"p999Ms\":%.3f}\n",
          delivered, failed, elapsed, processor, percentile(samples, sample_count, 0.5),
-         percentile(samples, sample_count, 0.99), percentile(samples, sample_count, 0.999),
-         percentile(read_samples, read_count, 0.5), percentile(read_samples, read_count, 0.99));
-  free(values);
+         percentile(samples, sample_count, 0.99), percentile(samples, sample_count, 0.999));
+  free(value);
   return failed == 0 ? 0 : 1;
 }
 
@@ -287,7 +231,7 @@ static void start_at(rd_kafka_t *client, const char *topic, int64_t from) {
   rd_kafka_topic_partition_list_destroy(assigned);
 }
 
-static int consume(rd_kafka_t *client, const char *topic, size_t records, double duration_ms, int64_t from, int prints) {
+static int consume(rd_kafka_t *client, const char *topic, size_t records, double duration_ms, int64_t from) {
   start_at(client, topic, from);
   size_t count = 0, bytes = 0;
   double started = 0, ended = 0, begun = now_ms(), processor = 0;
@@ -314,9 +258,8 @@ static int consume(rd_kafka_t *client, const char *topic, size_t records, double
     rd_kafka_message_destroy(message);
   }
   double elapsed = ended - started;
-  if (prints)
-    printf("{\"records\":%zu,\"bytes\":%zu,\"elapsedMs\":%.3f,\"processorMs\":%.3f}\n", count, bytes, elapsed,
-           processor_ms() - processor);
+  printf("{\"records\":%zu,\"bytes\":%zu,\"elapsedMs\":%.3f,\"processorMs\":%.3f}\n", count, bytes, elapsed,
+         processor_ms() - processor);
   rd_kafka_consumer_close(client);
   return 0;
 }
@@ -358,23 +301,18 @@ int main(int count, char **arguments) {
   const char *mode = arguments[1], *bootstrap = arguments[2], *topic = arguments[3];
   size_t number = strtoull(arguments[4], NULL, 10);
   double duration_ms = strtod(arguments[5], NULL);
-  int tails = strcmp(mode, "tail") == 0, rereads = strcmp(mode, "reread") == 0;
-  if (rereads) {
+  int tails = strcmp(mode, "tail") == 0;
+  if (tails || strcmp(mode, "consume") == 0) {
     rd_kafka_t *client = open_consumer(bootstrap);
-    consume(client, topic, number, duration_ms / 2, 0, 0);
-    rd_kafka_destroy(client);
-  }
-  if (tails || rereads || strcmp(mode, "consume") == 0) {
-    rd_kafka_t *client = open_consumer(bootstrap);
-    int result = consume(client, topic, number, duration_ms, tails ? RD_KAFKA_OFFSET_END : 0, 1);
+    int result = consume(client, topic, number, duration_ms, tails ? RD_KAFKA_OFFSET_END : 0);
     rd_kafka_destroy(client);
     return result;
   }
   int fills = strcmp(mode, "fill") == 0, sustains = strcmp(mode, "sustain") == 0;
-  int passes = strcmp(mode, "through") == 0, paced = passes || strcmp(mode, "paced") == 0;
+  int paced = strcmp(mode, "paced") == 0;
   rd_kafka_conf_t *conf = configure(bootstrap);
   set(conf, "acks", "all");
-  set(conf, "linger.ms", passes ? "0" : "5");
+  set(conf, "linger.ms", "5");
   if (paced) set(conf, "enable.idempotence", "true");
   /* An idempotent producer spins while it waits for responses, which would take a core from the brokers. */
   if (sustains) set(conf, "max.in.flight", "5");
@@ -385,12 +323,9 @@ int main(int count, char **arguments) {
   }
   rd_kafka_conf_set_dr_msg_cb(conf, sustains ? on_sustained_delivery : on_delivery);
   rd_kafka_t *client = open_client(RD_KAFKA_PRODUCER, conf);
-  rd_kafka_t *reader = passes ? open_consumer(bootstrap) : NULL;
-  if (reader != NULL) start_at(reader, topic, 0);
   int result = fills      ? fill(client, topic, number, (size_t)duration_ms)
                : sustains ? sustain(client, topic, number, duration_ms)
-                          : produce(client, topic, number, duration_ms, paced ? 1000 / records_per_second : 0, reader);
+                          : produce(client, topic, number, duration_ms, paced ? 1000 / records_per_second : 0);
   rd_kafka_destroy(client);
-  if (reader != NULL) rd_kafka_destroy(reader);
   return result;
 }

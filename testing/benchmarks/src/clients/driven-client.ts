@@ -16,20 +16,14 @@ export type OpenClient = (bootstrap: readonly string[], topic: string) => Promis
 /** The modules. */
 export const javaScriptClients = ['streambus', 'kafkajs', 'platformatic'] as const;
 
-/** Further modules, for the throughput of the client's other calls. */
-export const bulkClients = ['streambus-batches', 'streambus-tracing-off', 'streambus-run'] as const;
-
 /** What tables call them. */
 export const clientNames = {
   streambus: '@streambus/client',
-  'streambus-batches': 'sendAll, runBatches',
-  'streambus-tracing-off': 'sendAll, runBatches, tracing off',
-  'streambus-run': 'run',
   kafkajs: 'kafkajs',
   platformatic: '@platformatic/kafka',
 } as const;
 
-/** @param name - one of {@link javaScriptClients} or {@link bulkClients} */
+/** @param name - one of {@link javaScriptClients} */
 export async function openClient(name: string, ...parameters: Parameters<OpenClient>): Promise<DrivenClient> {
   const { open }: { readonly open: OpenClient } = await import(`./${name}.ts`);
   return await open(...parameters);

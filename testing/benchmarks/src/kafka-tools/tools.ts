@@ -4,35 +4,24 @@ import { runProgram } from '@streambus-testing/harness';
 import { whenInSync } from '../broker/cluster-calls.ts';
 import { cpuTimeMs } from '../broker/process-usage.ts';
 import { type Contender, deleteMeasuredTopic, setFlush } from '../cluster/contender.ts';
-import { flushes } from '../cluster/plan.ts';
+import type { Flush } from '../cluster/plan.ts';
 
-export const recordBytes = 1000;
+const recordBytes = 1000;
 const latencyRecords = 3000;
 
-/** What each figure of a round is called in the tables. */
-export const titles = {
-  produced: 'Produce, records/s',
-  produceCpuUs: "Produce, the brokers' CPU time per record in µs",
-  consumed: 'Consume, records/s',
-  consumeCpuUs: "Consume, the brokers' CPU time per record in µs",
-  endToEndMs: 'Mean end-to-end latency in ms',
-} as const;
-
-export type Figures = Readonly<Record<keyof typeof titles, number>>;
-
-/** With `default`, StreamBus syncs and Apache Kafka does not. */
-export const durabilities = ['default', ...flushes] as const;
-
-/** The tools that can be left out. The producer always runs. */
-export const optionalTools = ['consume', 'latency'] as const;
+/** Records per second, the brokers' CPU time per record, and the mean end-to-end latency. */
+export type Figures = Readonly<
+  Record<'produced' | 'produceCpuUs' | 'consumed' | 'consumeCpuUs' | 'endToEndMs', number>
+>;
 
 export interface Task {
   readonly topic: string;
   readonly partitions: number;
   readonly records: number;
-  readonly flush: (typeof durabilities)[number];
-  /** Their figures are NaN. */
-  readonly skipped: readonly (typeof optionalTools)[number][];
+  /** With `default`, StreamBus syncs and Apache Kafka does not. */
+  readonly flush: Flush | 'default';
+  /** The tools that are left out. Their figures are NaN. */
+  readonly skipped: readonly ('consume' | 'latency')[];
 }
 
 /** Runs Kafka's three performance tools on a new topic that has a replica on every broker. @throws MissingError */

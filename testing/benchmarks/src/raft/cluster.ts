@@ -26,7 +26,7 @@ interface Replica {
   applied: number;
 }
 
-/** A cluster in memory without faults, led by its first node; the same as `peers/go-raft` makes. */
+/** A cluster in memory without faults, led by its first node. */
 export class BenchCluster {
   /** Messages and proposals stepped so far, by all nodes. */
   steps = 0;

@@ -11,7 +11,7 @@ export interface NatsServers extends AsyncDisposable {
 }
 
 /** Builds the server into `directory`. Only the first build is slow, because Go caches compiled packages. */
-export async function buildNats(directory: string): Promise<{ binary: string } | { skipped: string }> {
+async function buildNats(directory: string): Promise<{ binary: string } | { skipped: string }> {
   if (!hasProgram('go')) return { skipped: 'this machine has no go' };
   const options = { environment: { GOBIN: directory }, timeoutMs: buildTimeoutMs };
   const { code, stderr } = await runProgram('go', ['install', serverModule], options);

@@ -1,4 +1,4 @@
-import { AckPolicy, type ClusterInfo, type JetStreamClient, jetstream, jetstreamManager } from '@nats-io/jetstream';
+import { type ClusterInfo, type JetStreamClient, jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { untilReady } from '../until-ready.ts';
 import { type NatsServers, startNatsServers } from './nats-servers.ts';
@@ -25,7 +25,7 @@ async function createStreams({ addresses }: NatsServers, topic: string, count: n
     return open([address]);
   };
   const admin = await untilReady(() => open([...addresses.values()]));
-  const { streams, consumers } = await jetstreamManager(admin, { checkAPI: false, timeout: 15_000 });
+  const { streams } = await jetstreamManager(admin, { checkAPI: false, timeout: 15_000 });
   const producers = new Map<string | undefined, JetStreamClient>();
   const targets: { readonly name: string; readonly producer: JetStreamClient }[] = [];
   for (let index = 0; index < count; index++) {
@@ -44,19 +44,6 @@ async function createStreams({ addresses }: NatsServers, topic: string, count: n
       const target = targets[sent++ % count];
       if (target === undefined) throw new Error(`${topic} has no streams`);
       return target.producer.publish(target.name, value);
-    },
-    async consume(handler) {
-      for (const { name } of targets) {
-        const { cluster } = await consumers.add(name, { durable_name: name, ack_policy: AckPolicy.Explicit });
-        const consumer = await jetstream(await openLeader(cluster)).consumers.get(name, name);
-        const messages = await consumer.consume({
-          callback(message) {
-            handler(message.data);
-            message.ack();
-          },
-        });
-        stack.defer(async () => void (await messages.close()));
-      }
     },
     [Symbol.asyncDispose]: () => stack.disposeAsync(),
   };

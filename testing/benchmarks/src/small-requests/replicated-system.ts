@@ -9,6 +9,4 @@ export interface ReplicatedSystem extends AsyncDisposable {
 export interface Topic extends AsyncDisposable {
   /** Resolves when the record is acknowledged. */
   send(value: Uint8Array): Promise<unknown>;
-  /** Starts a consumer that stores its progress, on a client of its own. */
-  consume(handler: (value: Uint8Array) => void, onError: (error: unknown) => void): Promise<void>;
 }

@@ -5,8 +5,7 @@ import type { ReplicatedSystem } from './replicated-system.ts';
 
 /** Starts three brokers. */
 export async function startStreamBus(directory: string): Promise<ReplicatedSystem> {
-  const settings = ['group.initial.rebalance.delay.ms=0'];
-  const brokers = await startBrokerProcesses({ dataDir: directory, settings, readyTimeoutMs: 300_000 });
+  const brokers = await startBrokerProcesses({ dataDir: directory, readyTimeoutMs: 300_000 });
   const { bootstrap } = brokers;
   const contender = { name: 'streambus', bootstrap, pids: brokers.ids.map((id) => brokers.of(id).pid) };
   return {
@@ -19,10 +18,6 @@ export async function startStreamBus(directory: string): Promise<ReplicatedSyste
       let key = 0;
       return {
         send: (value) => producer.send(name, { key: String(key++), value }),
-        async consume(handler, onError) {
-          const consumer = stack.use(connect(bootstrap));
-          consumer.run(name, { group: name }, ({ value }) => handler(value ?? new Uint8Array())).catch(onError);
-        },
         [Symbol.asyncDispose]: () => stack.disposeAsync(),
       };
     },

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { makeTemporaryDirectory, runProgram } from '@streambus-testing/harness';
-import { startEtcdCluster } from '../raft-node/etcd.ts';
+import { startEtcdCluster } from './etcd-cluster.ts';
 import type { Contender, Result } from './load.ts';
 
 const source = fileURLToPath(new URL('../../peers/etcd-transactions', import.meta.url));

@@ -38,8 +38,6 @@ export interface Contender extends AsyncDisposable {
 export interface Figures {
   readonly perSecond: number;
   readonly p99Ms: number;
-  /** The share of the transactions that the slowest node has committed. */
-  readonly leastShare: number;
 }
 
 /** @throws Error if an increment was lost or doubled */
@@ -55,6 +53,5 @@ export async function measure(contender: Contender, load: Load): Promise<Figures
   return {
     perSecond: all.length / (load.windowMs / 1000),
     p99Ms: latencies.summary().p99Ms,
-    leastShare: Math.min(...nodes.map(({ latenciesMs }) => latenciesMs.length)) / all.length,
   };
 }

@@ -8,7 +8,6 @@ const times = defineTable<number>({ name: 'times' });
 const writeIntervalMs = 2;
 let store: Store;
 let watchLatenciesMs: Promise<number[]>;
-let idleWatchers: AsyncIterator<unknown>[] = [];
 
 /** The monotonic clock is the same in all processes. */
 const machineMs = (): number => Number(process.hrtime.bigint()) / 1e6;
@@ -56,14 +55,6 @@ const commands = {
       const beganMs = machineMs();
       await store.transact((tx) => tx.set(times, prefix + write, beganMs));
       await sleep(writeIntervalMs);
-    }
-  },
-  async setIdleWatchers(count: number): Promise<void> {
-    await Promise.all(idleWatchers.map((watcher) => watcher.return?.()));
-    idleWatchers = Array.from({ length: count }, (_, at) => store.watch(counters, { prefix: `idle/${at}/` }));
-    for (const watcher of idleWatchers) {
-      await watcher.next();
-      void watcher.next();
     }
   },
   sum: (prefix: string): Promise<number> =>

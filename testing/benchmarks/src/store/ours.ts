@@ -3,13 +3,8 @@ import { startNodes } from './cluster.ts';
 import type { Contender } from './load.ts';
 import type { Commands } from './node-program.ts';
 
-export interface Ours extends Contender {
-  /** Replaces each node's idle watchers of the counters' table. Each has a prefix that no load writes. */
-  setIdleWatchers(count: number): Promise<unknown>;
-}
-
 /** Three processes of `startStore` with its defaults. The callers run inside them. */
-export async function startOurs(): Promise<Ours> {
+export async function startOurs(): Promise<Contender> {
   await using stack = new AsyncDisposableStack();
   const nodes = await startNodes(stack, (name) =>
     startRemote<Commands>(new URL('./node-program.ts', import.meta.url), name),
@@ -31,7 +26,6 @@ export async function startOurs(): Promise<Ours> {
       }
       return latenciesMs.flat();
     },
-    setIdleWatchers: (count) => Promise.all(nodes.map((node) => node.call('setIdleWatchers', count))),
     [Symbol.asyncDispose]: () => started.disposeAsync(),
   };
 }

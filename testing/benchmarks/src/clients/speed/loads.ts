@@ -53,7 +53,7 @@ export async function readOnce(client: DrivenClient, records: number, limitMs: n
 }
 
 /** Counts until the returned function is called. */
-export function beginWindow(count: () => number): () => Window {
+function beginWindow(count: () => number): () => Window {
   const beganMs = performance.now();
   const before = count();
   const usage = process.cpuUsage();

@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort, makeTemporaryDirectory, startLineProcess } from '@streambus-testing/harness';
-import { connectEtcd, type EtcdClient, putRequest } from './etcd-client.ts';
-import { type Contender, inFlightCounts, runLoad, writeBytes } from './load.ts';
+import { connectEtcd, type EtcdClient } from './etcd-client.ts';
 
 export interface EtcdCluster extends AsyncDisposable {
   /** The members' addresses for clients, as `host:port`. */
@@ -38,22 +37,6 @@ export async function startEtcdCluster(): Promise<EtcdCluster> {
     endpoints: members.map(({ clientPort }) => `127.0.0.1:${clientPort}`),
     findLeader: () => findLeader(clients),
     [Symbol.asyncDispose]: () => started.disposeAsync(),
-  };
-}
-
-/** The load comes from this process, over gRPC. */
-export async function startEtcd(): Promise<Contender> {
-  const cluster = await startEtcdCluster();
-  const requests = Array.from({ length: Math.max(...inFlightCounts) }, (_, key) =>
-    putRequest(`key-${key}`, writeBytes),
-  );
-  return {
-    name: 'etcd',
-    async measure(load) {
-      const leader = await cluster.findLeader();
-      return runLoad(load, (writer) => leader.put(requests[writer] as Uint8Array));
-    },
-    [Symbol.asyncDispose]: () => cluster[Symbol.asyncDispose](),
   };
 }
 

@@ -1,13 +1,12 @@
 import { Client, credentials, type deserialize, type serialize } from '@grpc/grpc-js';
 
 /*
- * The two calls of etcd that are needed, by its published rpc.proto: `KV.Put` and `Maintenance.Status`.
+ * The call `Maintenance.Status` of etcd, by its published rpc.proto.
  */
 
 const asBuffer: serialize<Uint8Array> = (message) =>
   Buffer.from(message.buffer, message.byteOffset, message.byteLength);
 const asMessage: deserialize<Uint8Array> = (bytes) => bytes;
-const putPath = '/etcdserverpb.KV/Put';
 const statusPath = '/etcdserverpb.Maintenance/Status';
 
 /** The status of a member. Ids have 64 bits. */
@@ -19,8 +18,6 @@ export interface EtcdStatus {
 
 /** A connection with one member. */
 export interface EtcdClient {
-  /** Resolves when the member has applied the put. */
-  put(request: Uint8Array): Promise<void>;
   status(): Promise<EtcdStatus>;
   close(): void;
 }
@@ -35,9 +32,6 @@ export function connectEtcd(port: number): EtcdClient {
       });
     });
   return {
-    async put(request) {
-      await call(putPath, request);
-    },
     async status() {
       const response = readFields(await call(statusPath, new Uint8Array(0)));
       const header = readFields(response.bytes.get(1) ?? new Uint8Array(0));
@@ -45,20 +39,6 @@ export function connectEtcd(port: number): EtcdClient {
     },
     close: () => client.close(),
   };
-}
-
-/** A `PutRequest` of exactly `size` bytes. */
-export function putRequest(key: string, size: number): Uint8Array {
-  const head = lengthDelimited(1, Buffer.from(key));
-  // A field of 128 to 16,383 bytes has a tag of one byte and a length of two.
-  const valueBytes = size - head.length - 3;
-  if (valueBytes < 128) throw new Error(`a put of ${size} bytes leaves ${valueBytes} to its value; needed are 128`);
-  return Buffer.concat([head, lengthDelimited(2, Buffer.alloc(valueBytes, 'v'))]);
-}
-
-function lengthDelimited(field: number, bytes: Uint8Array): Buffer {
-  const length = bytes.length < 128 ? [bytes.length] : [(bytes.length & 0x7f) | 0x80, bytes.length >>> 7];
-  return Buffer.concat([Buffer.from([(field << 3) | 2, ...length]), bytes]);
 }
 
 interface Fields {
