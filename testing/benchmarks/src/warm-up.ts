@@ -5,8 +5,8 @@ export interface WarmUpLimits {
   readonly maxSeconds: number;
 }
 
-/** While V8 or a JVM compiles, the rate can stay flat for 20 seconds at a third of its final value. */
-export const coldLimits: WarmUpLimits = { minSeconds: 30, maxSeconds: 60 };
+/** While V8 or a JVM compiles, the rate can stay flat for half a minute, well below its final value. */
+export const coldLimits: WarmUpLimits = { minSeconds: 40, maxSeconds: 90 };
 
 /** For native servers, for the small hot path of a client, and for another load on a system that is warm. */
 export const shortLimits: WarmUpLimits = { minSeconds: 4, maxSeconds: 12 };

@@ -16,6 +16,6 @@ export function drawDisruptions(results: Results): string {
   });
   return drawPanels(Object.values(systems), [
     panelOf('catch-up', 'A consumer catches up'),
-    panelOf('restart', 'A rolling restart'),
+    panelOf('restart', 'One broker of a rolling restart'),
   ]);
 }

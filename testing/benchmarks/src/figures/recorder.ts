@@ -38,12 +38,12 @@ export class Recorder {
     id: string,
     rounds: number,
     systems: readonly System[],
-    measure: (system: System) => Promise<Round>,
+    measure: (system: System, round: number) => Promise<Round>,
   ): Promise<void> {
     for (let round = 0; round < this.size(rounds, 1); round++) {
       const measured = new Map<string, Round>();
       for (const system of round % 2 === 0 ? systems : systems.toReversed())
-        measured.set(system.name, await measure(system));
+        measured.set(system.name, await measure(system, round));
       // Only whole rounds are saved, so that each value has its partner.
       for (const [name, figures] of measured) this.add(id, name, figures);
     }

@@ -50,7 +50,7 @@ export const tables = {
       row('catch-up: p99 of the worst second, ms', 'catch-up', 'worstP99Ms'),
       row('catch-up: duration, s', 'catch-up', 'durationSeconds'),
       row('rolling restart: p99 of the worst second, ms', 'restart', 'worstP99Ms'),
-      row('rolling restart: duration, s', 'restart', 'durationSeconds'),
+      row('rolling restart: duration per broker, s', 'restart', 'durationSeconds'),
     ],
   },
   'sick-broker': {

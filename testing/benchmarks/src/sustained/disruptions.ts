@@ -55,12 +55,17 @@ export async function measureMaximum(program: string, cluster: TlsCluster, durat
   return (records * 1000) / (performance.now() - startMs);
 }
 
-/** Measures the latency of a producer with a fixed rate during one disruption. */
+/**
+ * Measures the latency of a producer with a fixed rate during one disruption.
+ *
+ * @param restartedIds - the brokers of a restart; all by default
+ */
 export async function measureDisruption(
   program: string,
   cluster: TlsCluster,
   disruption: Disruption,
   rate: number,
+  restartedIds: readonly number[] = cluster.pids.map((_, index) => index + 1),
 ): Promise<DisruptedRound> {
   await untilQuiet(cluster);
   await using producer = await startProducer(program, cluster, rate, maxRoundMs);
@@ -69,7 +74,7 @@ export async function measureDisruption(
   const elapsedSeconds = (): number => (performance.now() - startMs) / 1000;
   const events: { second: number; text: string }[] = [];
   const note = (text: string): void => void events.push({ second: Math.floor(elapsedSeconds()), text });
-  if (disruption === 'restart') await restartInTurn(cluster, note);
+  if (disruption === 'restart') await restartInTurn(cluster, restartedIds, note);
   else note(`caught up after ${Math.round((await catchUp(program, cluster)) / 1e6)} MB`);
   const durationSeconds = elapsedSeconds();
   await sleep(tailSeconds[disruption] * 1000);
@@ -78,8 +83,8 @@ export async function measureDisruption(
   return { seconds, worstP99Ms: Math.max(...seconds.map(({ p99Ms }) => p99Ms)), durationSeconds, events };
 }
 
-async function restartInTurn(cluster: TlsCluster, note: (text: string) => void): Promise<void> {
-  for (let id = 1; id <= cluster.pids.length; id++) {
+async function restartInTurn(cluster: TlsCluster, ids: readonly number[], note: (text: string) => void): Promise<void> {
+  for (const id of ids) {
     note(`${id} stops`);
     await cluster.restart(id);
     note(`${id} runs`);

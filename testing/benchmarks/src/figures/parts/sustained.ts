@@ -31,12 +31,15 @@ export async function measure(context: PartContext): Promise<void> {
   const rate = Math.round(Math.min(...Array.from(maxima.values(), median)) / 2);
 
   for (const disruption of disruptions) {
-    await recorder.compare(disruption, 5, clusters, async (cluster) => {
+    await recorder.compare(disruption, 5, clusters, async (cluster, round) => {
+      // Five restarts of a whole Kafka cluster would not fit into the hour, so a round restarts the next broker.
+      const restartedIds = [1 + (round % cluster.pids.length)];
       const { worstP99Ms, durationSeconds, seconds, events } = await measureDisruption(
         program,
         cluster,
         disruption,
         rate,
+        restartedIds,
       );
       console.log(`${cluster.name}: ${events.map(({ second, text }) => `${text} (${second} s)`).join(', ')}`);
       return { rate, worstP99Ms, durationSeconds, p99sMs: seconds.map(({ p99Ms }) => p99Ms) };
