@@ -6,11 +6,15 @@ import { TurnQueue } from './turn-queue.ts';
 const maxDelayMs = 2 ** 31 - 1;
 
 /** Fake timers replace the global `performance`. */
-let realPerformance: Pick<typeof performance, 'now'> | undefined;
+let loadedPerformance: Pick<typeof performance, 'now' | 'nodeTiming'> | undefined;
+
+function realPerformance(): NonNullable<typeof loadedPerformance> {
+  loadedPerformance ??= process.getBuiltinModule('node:perf_hooks').performance;
+  return loadedPerformance;
+}
 
 function monotonicMs(): number {
-  realPerformance ??= process.getBuiltinModule('node:perf_hooks').performance;
-  return realPerformance.now();
+  return realPerformance().now();
 }
 
 // Keeps the originals before a test can replace them.
@@ -35,4 +39,5 @@ export const nodeClock: Clock = {
     return { cancel: () => clearTimeout(handle) };
   },
   nextTurn: (callback) => turnQueue.add(callback),
+  idleMs: () => realPerformance().nodeTiming.idleTime,
 };

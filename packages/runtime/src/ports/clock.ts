@@ -20,6 +20,8 @@ export interface Clock {
    * to form batches.
    */
   nextTurn(callback: () => void): void;
+  /** The total time in which the event loop had nothing to do. Waiting for a core does not count. */
+  idleMs?(): number;
   /** How far a test has moved {@link advancedTimeMs} ahead of the wall clock. */
   readonly advancedMs?: number;
 }

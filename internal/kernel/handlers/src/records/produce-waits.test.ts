@@ -78,3 +78,20 @@ it.each([
   request('waiting', 1000);
   expect(latency.isCongested).toBe(isCongested);
 });
+
+it('reports no congestion while the broker has CPU time left, as when its disk has become slow', () => {
+  let nowMs = 0;
+  let idleMs = 0;
+  const { clock, latency, request } = start();
+  Object.assign(clock, { monotonicMs: () => nowMs, idleMs: () => idleMs });
+  const isCongestedAfter = (waitMs: number, idleShare: number): boolean => {
+    const [outcome] = request('ended', 1000);
+    nowMs += waitMs;
+    idleMs += idleShare * waitMs;
+    outcome?.resolve();
+    return latency.isCongested;
+  };
+  isCongestedAfter(2, 0);
+  const idleShares = [0.9, 0.4, 0.2, 0, 0.4];
+  expect(idleShares.map((share) => isCongestedAfter(200, share))).toEqual([false, false, true, true, false]);
+});
