@@ -19,6 +19,10 @@ const benchmarks: Readonly<Record<string, () => Promise<unknown>>> = {
   turns: () => import('./turns/bench.ts'),
 };
 
+if (process.argv.includes('--help')) {
+  console.log(`Benchmarks: ${Object.keys(benchmarks).join(', ')}. Their options are in testing/benchmarks/README.md.`);
+  process.exit(0);
+}
 const [name = ''] = process.argv.splice(2, 1);
 const benchmark = benchmarks[name];
 if (benchmark === undefined) {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { isDeepStrictEqual, parseArgs } from 'node:util';
 import { runProgram } from '@streambus-testing/harness';
-import { renderTable } from '../src/figures/render.ts';
+import { readRow, renderTable } from '../src/figures/render.ts';
 import { publishedFile, type Results, readResults, writeResults } from '../src/figures/results.ts';
 import { type PartName, partNames } from '../src/figures/run/parts.ts';
 import { bundleClient, runPart } from '../src/figures/run/run-part.ts';
@@ -51,7 +51,10 @@ for (const [index, name] of pending.entries()) {
 
 if (completed.size > 0 || pending.length === 0) {
   const results = readResults(file);
-  for (const table of Object.values(tables)) console.log(`\n${table.title}\n${renderTable(results, table)}`);
+  const measured = Object.values(tables).filter(({ rows }) =>
+    rows.some((row) => readRow(results, row).ours.length > 0),
+  );
+  for (const table of measured) console.log(`\n${table.title}\n${renderTable(results, table)}`);
   console.log(`\n${file}`);
 }
 const missing = pending.filter((name) => !completed.has(name));

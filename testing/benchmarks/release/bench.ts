@@ -33,6 +33,7 @@ interface Cell {
   readonly name: string;
   /** The checkout's cost divided by the baseline's, in each attempt. */
   readonly ratios: readonly number[];
+  readonly totalRatio: number;
   readonly verdict: Verdict;
   readonly checkoutUs: number;
   readonly baselineUs: number;
@@ -70,18 +71,25 @@ function cellsOf(load: LoadName, attempts: readonly Round[][]): Cell[] {
   const rounds = attempts.flat();
   return (brokers === 0 ? (['client'] as const) : (['broker', 'client'] as const)).map((part) => {
     const ratios = attempts.map((attempt) => attempt.map(({ checkout, baseline }) => checkout[part] / baseline[part]));
+    const totalRatios = attempts.map((_, index) => ratioOfTotals(attempts.slice(0, index + 1).flat(), part));
     return {
       name: `${load}${brokers === 0 ? '' : `, ${part}`}, per ${unit}`,
       ratios: ratios.map(ratioOfAttempt),
-      verdict: decide(ratios),
+      totalRatio: ratioOfTotals(rounds, part),
+      verdict: decide(ratios, totalRatios),
       checkoutUs: median(rounds.map(({ checkout }) => checkout[part])),
       baselineUs: median(rounds.map(({ baseline }) => baseline[part])),
     };
   });
 }
 
-function formatRatios({ ratios }: Cell): string {
-  return ratios.map((ratio) => ratio.toFixed(2)).join(' ');
+function ratioOfTotals(rounds: readonly Round[], part: 'broker' | 'client'): number {
+  const total = (side: 'checkout' | 'baseline'): number => rounds.reduce((sum, round) => sum + round[side][part], 0);
+  return total('checkout') / total('baseline');
+}
+
+function formatRatios({ ratios, totalRatio }: Cell): string {
+  return `${ratios.map((ratio) => ratio.toFixed(2)).join(' ')} (total ${totalRatio.toFixed(2)})`;
 }
 
 async function findBaseline(name: string): Promise<Omit<Version, 'nodeOptions'>> {

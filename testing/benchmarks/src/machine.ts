@@ -1,7 +1,7 @@
 import { availableParallelism, cpus, loadavg, totalmem, type } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Says on what was measured, and what else it had to do. */
+/** Prints the machine's hardware and load. */
 export function printMachine(): void {
   const load = loadavg().map((one) => one.toFixed(1));
   console.log(`node ${process.version}, ${availableParallelism()} cores, load ${load.join(' ')}`);

@@ -18,7 +18,6 @@ export function medianRatio(above: readonly number[], below: readonly number[]):
   return median(above.map((value, index) => value / (below[index] ?? Number.NaN)));
 }
 
-/** What is said of some latencies. */
 export interface LatencySummary {
   readonly count: number;
   readonly minMs: number;

@@ -28,6 +28,7 @@ it('one slow window does not hide a rise', async () => {
 
 it.each([
   ['keeps rising', (second: number) => second],
+  ['keeps falling', (second: number) => 1 / second],
   ['is zero', () => 0],
 ])('a rate that %s is reported as not steady', async (_name, rateAt) => {
   expect(await simulate(rateAt)).toMatchObject({ seconds: coldLimits.maxSeconds, isSteady: false });

@@ -15,11 +15,12 @@ export interface WarmUp {
   /** The rate of each window. */
   readonly rates: readonly number[];
   readonly seconds: number;
-  /** False if the rate was still rising at the time limit. */
+  /** False if the rate was still changing at the time limit. */
   readonly isSteady: boolean;
 }
 
-const maxGain = 1.05;
+/** A dip says nothing about whether the rise has ended. */
+const steadyGain = { min: 0.85, max: 1.05 };
 
 /** The median of the last quarter of the windows, or of an earlier quarter. */
 export function recentRate(rates: readonly number[], quartersAgo = 0): number {
@@ -29,7 +30,7 @@ export function recentRate(rates: readonly number[], quartersAgo = 0): number {
 }
 
 /**
- * Applies load until the last quarter of the windows is at most 5 % faster than the quarter before it.
+ * Applies load until the last quarter of the windows is about as fast as the quarter before it.
  *
  * @param runWindow - applies load for a moment, and returns its rate
  */
@@ -43,8 +44,8 @@ export async function warmUp(
   for (;;) {
     rates.push(await runWindow());
     const seconds = (nowMs() - startMs) / 1000;
-    const rate = recentRate(rates);
-    const isSteady = seconds >= minSeconds && rate > 0 && rate <= maxGain * recentRate(rates, 1);
+    const gain = recentRate(rates) / recentRate(rates, 1);
+    const isSteady = seconds >= minSeconds && gain >= steadyGain.min && gain <= steadyGain.max;
     if (isSteady || seconds >= maxSeconds) return { rates, seconds, isSteady };
   }
 }

@@ -16,7 +16,11 @@ export async function open(bootstrap: readonly string[], topic: string): Promise
       consumer.on(consumer.events.CRASH, ({ payload }) => onError(payload.error));
       await consumer.connect();
       await consumer.subscribe({ topic, fromBeginning: true });
-      await consumer.run({ eachMessage: async ({ message: { value } }) => onValue(value ?? Buffer.alloc(0)) });
+      await consumer.run({
+        async eachBatch({ batch }) {
+          for (const { value } of batch.messages) onValue(value ?? Buffer.alloc(0));
+        },
+      });
       return () => consumer.disconnect();
     },
   };

@@ -40,7 +40,9 @@ function renderSetup({ machine, parts }: Results): string {
     `- Commit: ${list(all.map(({ commit }) => `\`${commit}\``))}, measured on ${list(all.map(({ startedAt }) => startedAt.slice(0, 10)))}.`,
     `- Machine: ${machine.system}, ${machine.cores} cores (${machine.processor}), ${machine.memoryGiB} GiB.`,
     `- Versions: ${list(all.flatMap(({ versions }) => Object.entries(versions).map((entry) => entry.join(' '))))}.`,
-    ...(unsteady.length === 0 ? [] : [`- Still getting faster at the warm-up's time limit: ${list(unsteady)}.`]),
+    ...(unsteady.length === 0
+      ? []
+      : [`- Warm-ups that reached their time limit before the rate was steady: ${list(unsteady)}.`]),
   ].join('\n');
 }
 

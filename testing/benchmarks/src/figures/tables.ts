@@ -47,6 +47,8 @@ export const tables = {
     title: 'Sustained load',
     peer: kafka,
     rows: [
+      row('load, records/s', 'none', 'rate'),
+      row('undisturbed for 10 s: p99 of the worst second, ms', 'none', 'worstP99Ms'),
       row('catch-up: p99 of the worst second, ms', 'catch-up', 'worstP99Ms'),
       row('catch-up: duration, s', 'catch-up', 'durationSeconds'),
       row('rolling restart: p99 of the worst second, ms', 'restart', 'worstP99Ms'),
@@ -82,8 +84,8 @@ export const tables = {
     rows: [
       row('plain, jobs/s', 'jobs-plain'),
       row('with a retry, jobs/s', 'jobs-retry'),
+      row('lone caller, jobs/s', 'jobs-lone'),
       row('median latency, ms', 'jobs-latency', 'p50Ms'),
-      row('p99 latency, ms', 'jobs-latency', 'p99Ms'),
     ],
   },
   client: {
@@ -133,30 +135,30 @@ export const tables = {
   'new-brokers': {
     title: 'New brokers',
     peer: { system: 'warm', heading: 'when warm' },
-    rows: [row('seconds 3 to 7 beside the warm rate, records/s', 'new-brokers')],
+    rows: [row('from second 3 to second 7 of the load, records/s', 'new-brokers')],
   },
 } satisfies Record<string, Table>;
 
 /** The ratios in the repository's README. */
 export const headlines: readonly Row[] = [
-  row('jobs per second, beside BullMQ with a Redis that also syncs every write', 'jobs-plain', 'perSecond', 'bullmq'),
+  row(
+    'jobs per second of 50 callers, beside BullMQ with a Redis that also syncs every write',
+    'jobs-plain',
+    'perSecond',
+    'bullmq',
+  ),
   row(
     'records per second of 50 callers in 12 partitions, beside 12 synced NATS streams',
     'callers-12',
     'perSecond',
     'nats',
   ),
+  row('the same beside one synced NATS stream', 'callers-12', 'perSecond', 'one-stream'),
   row('records per second of three brokers, beside Apache Kafka set to sync', 'maximum', 'perSecond', 'kafka'),
   row(
     'records per second of one broker, beside Apache Kafka, which by default does not sync',
     'tools-default',
     'produced',
-    'kafka',
-  ),
-  row(
-    "p99 latency of a rolling restart's worst second, beside Apache Kafka set to sync",
-    'restart',
-    'worstP99Ms',
     'kafka',
   ),
 ];

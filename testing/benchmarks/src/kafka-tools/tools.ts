@@ -51,9 +51,9 @@ export async function runTools(contender: Contender, task: Task): Promise<Figure
   const notMeasured = [Number.NaN, Number.NaN] as const;
   const [produced, produceCpuUs] = await run(
     'ProducerPerformance',
-    `--num-records ${records} --record-size ${recordBytes} --throughput -1`,
-    // Only the final line has percentiles.
-    /^(?<count>\d+) records sent, (?<figure>[\d.]+) records\/sec.* 99th/m,
+    `--num-records ${records} --record-size ${recordBytes} --throughput -1 --warmup-records ${records / 2}`,
+    // Only the last two lines have percentiles: for all records, and for those after the warm-up.
+    /^(?<count>\d+) records sent, .* 99th.*\s+\d+ steady state records sent, (?<figure>[\d.]+) records\/sec/m,
   );
   const [consumed, consumeCpuUs] = skipped.includes('consume')
     ? notMeasured

@@ -44,6 +44,12 @@ it('a high mean of rounds that disagree is unclear', () => {
   expect(decide(new Array(9).fill(steady(0.9).fill(2, rounds / 2)))).toBe('unclear');
 });
 
+it('a burst in every attempt never passes, and a single one does once the total allows it', () => {
+  const burst = steady(1).fill(7, 0, 1);
+  expect(decide(new Array(9).fill(burst), new Array(9).fill(1.5))).toBe('unclear');
+  expect(decide([burst, ...new Array(4).fill(steady(1))], [1.5, 1.25, 1.17, 1.13, 1.1])).toBe('passed');
+});
+
 it('an unclear cell fails the run, as a worse one does', () => {
   const failures = listFailures([
     { name: 'produce', verdict: 'passed' },

@@ -28,12 +28,13 @@ export function ratioOfAttempt(ratios: readonly number[]): number {
  * their processes. A verdict stands while further attempts are made for the load's other cell.
  *
  * @param attempts - for each set of processes, the checkout's cost divided by the baseline's in each round
+ * @param totalRatios - after each attempt, the ratio of all costs so far. It shows bursts, which trimming hides
  */
-export function decide(attempts: readonly (readonly number[])[]): Verdict {
+export function decide(attempts: readonly (readonly number[])[], totalRatios: readonly number[] = []): Verdict {
   let lead = 0;
   for (const [index, ratios] of attempts.entries()) {
     lead += ratioOfAttempt(ratios) <= limit ? 1 : -1;
-    if (lead === leadTo.pass) return 'passed';
+    if (lead >= leadTo.pass && (totalRatios[index] ?? 1) <= limit) return 'passed';
     if (lead <= -leadTo.fail && losesTooOftenForChance(attempts.slice(0, index + 1).flat())) return 'worse';
   }
   return attempts.length < maxAttempts ? 'repeat' : 'unclear';
@@ -52,6 +53,6 @@ export function listFailures(cells: readonly { readonly name: string; readonly v
     .map(({ name, verdict }) =>
       verdict === 'worse'
         ? `${name}: takes more than ${limit} times the baseline's CPU time`
-        : `${name}: unclear, because its ratio is close to ${limit} or the machine is too noisy`,
+        : `${name}: unclear, because its ratio is close to ${limit}, a cost comes in rare bursts, or the machine is too noisy`,
     );
 }

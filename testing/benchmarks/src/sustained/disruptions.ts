@@ -15,7 +15,7 @@ import {
 } from './cluster.ts';
 import { type Second, startProducer } from './producer.ts';
 
-export const disruptions = ['catch-up', 'restart'] as const;
+export const disruptions = ['none', 'catch-up', 'restart'] as const;
 
 export type Disruption = (typeof disruptions)[number];
 
@@ -31,7 +31,8 @@ export interface DisruptedRound {
 /** Unmeasured load before a disruption, in which the producer's batches reach their usual size. */
 const leadSeconds = 2;
 /** The last broker has only just begun to lead when a rolling restart ends. */
-const tailSeconds = { 'catch-up': 0, restart: 3 };
+const tailSeconds = { none: 0, 'catch-up': 0, restart: 3 };
+const undisturbedMs = 10_000;
 const maxRoundMs = 900_000;
 const maxCatchUpMs = 120_000;
 
@@ -74,7 +75,8 @@ export async function measureDisruption(
   const elapsedSeconds = (): number => (performance.now() - startMs) / 1000;
   const events: { second: number; text: string }[] = [];
   const note = (text: string): void => void events.push({ second: Math.floor(elapsedSeconds()), text });
-  if (disruption === 'restart') await restartInTurn(cluster, restartedIds, note);
+  if (disruption === 'none') await sleep(undisturbedMs);
+  else if (disruption === 'restart') await restartInTurn(cluster, restartedIds, note);
   else note(`caught up after ${Math.round((await catchUp(program, cluster)) / 1e6)} MB`);
   const durationSeconds = elapsedSeconds();
   await sleep(tailSeconds[disruption] * 1000);

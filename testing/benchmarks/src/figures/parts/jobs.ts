@@ -16,8 +16,8 @@ export async function measure({ recorder, stack, directory }: PartContext): Prom
   ];
   // The measured time includes the last job's backoff, so that is short.
   const plan = { callers: 50, concurrency: 100, retrySeconds: 0.1, rate: 200, seconds: recorder.size(2, 0.2) };
-  const run = async (system: Contender, load: Load) => {
-    const { jobsPerSecond, ...others } = await measureThroughput(system, plan, load);
+  const run = async (system: Contender, load: Load, changes: Partial<typeof plan> = {}) => {
+    const { jobsPerSecond, ...others } = await measureThroughput(system, { ...plan, ...changes }, load);
     return { perSecond: jobsPerSecond, ...others };
   };
   for (const load of ['plain', 'retry'] as const) {
@@ -26,6 +26,7 @@ export async function measure({ recorder, stack, directory }: PartContext): Prom
       await recorder.warmUp(`${system.name} with ${load} jobs`, limits, () => run(system, load));
     await recorder.compare(`jobs-${load}`, 5, systems, (system) => run(system, load));
   }
+  await recorder.compare('jobs-lone', 3, systems, (system) => run(system, 'plain', { callers: 1, concurrency: 1 }));
   await recorder.compare('jobs-latency', 3, systems, async (system) => {
     const { p50Ms, p99Ms } = await measureLatency(system, plan);
     return { p50Ms, p99Ms };

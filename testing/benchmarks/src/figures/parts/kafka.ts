@@ -22,7 +22,7 @@ export async function measure({ recorder, stack, directory }: PartContext): Prom
       return { perSecond: produced };
     });
   }
-  await recorder.compare('tools-default', 3, systems, (system) => run(system, 'default', 400_000, []));
+  await recorder.compare('tools-default', 3, systems, (system) => run(system, 'default', 600_000, []));
   await recorder.compare('tools-synced', 3, systems, async (system) => {
     const { produced, produceCpuUs } = await run(system, 'acked', 100_000, ['consume', 'latency']);
     return { produced, produceCpuUs };

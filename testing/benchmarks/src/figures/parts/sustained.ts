@@ -31,7 +31,7 @@ export async function measure(context: PartContext): Promise<void> {
   const rate = Math.round(Math.min(...Array.from(maxima.values(), median)) / 2);
 
   for (const disruption of disruptions) {
-    await recorder.compare(disruption, 5, clusters, async (cluster, round) => {
+    await recorder.compare(disruption, disruption === 'none' ? 3 : 5, clusters, async (cluster, round) => {
       // Five restarts of a whole Kafka cluster would not fit into the hour, so a round restarts the next broker.
       const restartedIds = [1 + (round % cluster.pids.length)];
       const { worstP99Ms, durationSeconds, seconds, events } = await measureDisruption(

@@ -2,7 +2,7 @@
 export const parts = {
   callers: { limitMinutes: 8, load: () => import('../parts/callers.ts') },
   jobs: { limitMinutes: 6, load: () => import('../parts/jobs.ts') },
-  sustained: { limitMinutes: 22, load: () => import('../parts/sustained.ts') },
+  sustained: { limitMinutes: 25, load: () => import('../parts/sustained.ts') },
   kafka: { limitMinutes: 8, load: () => import('../parts/kafka.ts') },
   client: { limitMinutes: 5, load: () => import('../parts/client.ts') },
   store: { limitMinutes: 5, load: () => import('../parts/store.ts') },
