@@ -7,6 +7,7 @@ import { type Contender, deleteMeasuredTopic, setFlush } from '../cluster/conten
 import type { Flush } from '../cluster/plan.ts';
 
 const recordBytes = 1000;
+const producerBufferBytes = 32 * 1024 * 1024;
 const latencyRecords = 3000;
 
 /** Records per second, the brokers' CPU time per record, and the mean end-to-end latency. */
@@ -49,11 +50,13 @@ export async function runTools(contender: Contender, task: Task): Promise<Figure
   await whenInSync(bootstrap.split(',')[0] ?? bootstrap, topic);
   if (flush !== 'default') await setFlush(contender, topic, flush);
   const notMeasured = [Number.NaN, Number.NaN] as const;
+  // The measured time includes draining what the warm-up left in the producer's buffer, so a short run has none.
+  const warmUpRecords = records * recordBytes > 15 * producerBufferBytes ? records / 2 : 0;
   const [produced, produceCpuUs] = await run(
     'ProducerPerformance',
-    `--num-records ${records} --record-size ${recordBytes} --throughput -1 --warmup-records ${records / 2}`,
-    // Only the last two lines have percentiles: for all records, and for those after the warm-up.
-    /^(?<count>\d+) records sent, .* 99th.*\s+\d+ steady state records sent, (?<figure>[\d.]+) records\/sec/m,
+    `--num-records ${records} --record-size ${recordBytes} --throughput -1 --warmup-records ${warmUpRecords}`,
+    // Only the last lines have percentiles: for all records, and for those after the warm-up.
+    /^(?<count>\d+) records sent, (?:.* 99th.*\s+\d+ steady state records sent, )?(?<figure>[\d.]+) records\/sec.* 99th/m,
   );
   const [consumed, consumeCpuUs] = skipped.includes('consume')
     ? notMeasured
