@@ -86,6 +86,7 @@ export const tables = {
       row('with a retry, jobs/s', 'jobs-retry'),
       row('lone caller, jobs/s', 'jobs-lone'),
       row('median latency, ms', 'jobs-latency', 'p50Ms'),
+      row('p99 latency, ms', 'jobs-latency', 'p99Ms'),
     ],
   },
   client: {
