@@ -15,7 +15,8 @@ export const loads = {
   produce: { unit: 'record', brokers: 1, partitions: 6, unitsPerStep: 1000, stepsPerRound: 12, warmUpRounds: 6 },
   consume: { unit: 'record', brokers: 1, partitions: 6, unitsPerStep: 10_000, stepsPerRound: 2, warmUpRounds: 4 },
   replicate: { unit: 'record', brokers: 3, partitions: 12, unitsPerStep: 50, stepsPerRound: 8, warmUpRounds: 16 },
-  jobs: { unit: 'job', brokers: 1, unitsPerStep: 50, stepsPerRound: 15, warmUpRounds: 8 },
+  // The broker compiles this path in bursts during its first 300 steps.
+  jobs: { unit: 'job', brokers: 1, unitsPerStep: 100, stepsPerRound: 25, warmUpRounds: 13 },
   raft: { unit: 'proposal', brokers: 0, unitsPerStep: 100, stepsPerRound: 15, warmUpRounds: 4 },
 } as const satisfies Record<string, Load>;
 

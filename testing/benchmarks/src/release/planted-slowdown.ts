@@ -15,9 +15,11 @@ function readCpuTime(): { readonly processMs: number; readonly threadMs: number 
 
 function waste(): void {
   const before = readCpuTime();
-  const endMs = performance.now() + share * (before.processMs - wastedMs) - wastedMs;
+  const dueMs = Math.max(0, share * (before.processMs - wastedMs) - wastedMs);
+  const endMs = performance.now() + dueMs;
   while (performance.now() < endMs);
-  wastedMs += readCpuTime().threadMs - before.threadMs;
+  // The baseline reads these clocks too, so their cost is no part of the slowdown.
+  wastedMs += Math.min(dueMs, readCpuTime().threadMs - before.threadMs);
 }
 
 // Worker threads inherit the options of Node.
