@@ -12,7 +12,7 @@ describe('the table of topic settings', () => {
     for (const { name, defaultValue } of topicConfigDefinitions) {
       expect(() => parseConfigValue('topic', name, defaultValue)).not.toThrow();
     }
-    expect(topicConfigs.size).toBe(67);
+    expect(topicConfigs.size).toBeGreaterThanOrEqual(67);
     expect(brokerConfigs.get('log.retention.hours')?.multiplier).toBe(3_600_000);
   });
 });

@@ -15,7 +15,7 @@ import { transactionSettings } from './transaction-settings.ts';
 /**
  * The settings of a broker, by their keys. To add one, add an entry to one of these lists: `BrokerConfig`, the flag, the
  * environment variable, the key in the configuration file, the help text, DescribeConfigs and the documentation are
- * derived from it. The fields are described in `setting.ts`. Also list its property in `public-config.ts`.
+ * derived from it. The fields are described in `setting.ts`.
  *
  * The defaults of topic settings, such as `log.segment.bytes`, are not here: they are derived from the topic settings
  * of `@streambus/metadata`.

@@ -1,13 +1,10 @@
-import { expect, expectTypeOf, it } from 'vitest';
+import { expectTypeOf, it } from 'vitest';
 import type { BrokerConfig } from './broker-config.ts';
-import { addedSettings, type PublicBrokerConfig } from './public-config.ts';
-import { configKeys } from './settings.ts';
-
-const settingsOfFirstRelease = 197;
+import type { FirstReleaseSetting, PublicBrokerConfig } from './public-config.ts';
 
 it('requires no setting that was added after the first release', () => {
-  expect(configKeys.length - addedSettings.length, 'list a new setting in addedSettings').toBe(settingsOfFirstRelease);
-  expectTypeOf<Omit<BrokerConfig, (typeof addedSettings)[number]>>().toExtend<PublicBrokerConfig>();
+  expectTypeOf<Pick<BrokerConfig, FirstReleaseSetting>>().toExtend<PublicBrokerConfig>();
+  expectTypeOf<keyof PublicBrokerConfig>().toEqualTypeOf<keyof BrokerConfig>();
 });
 
 it('can be read without a check for undefined, and passed as options', () => {
