@@ -32,8 +32,7 @@ export function exportsOf(
 ): readonly { readonly exported: Declaration; readonly declared: Declaration }[] {
   const source = program.getSourceFile(file);
   const module = source && checker.getSymbolAtLocation(source);
-  if (module === undefined)
-    throw new Error(`${file} does not exist or exports nothing; npm test and pnpm build build it`);
+  if (module === undefined) throw new Error(`${file} does not exist or exports nothing; run npm run build`);
   return checker.getExportsOfModule(module).map((exported) => ({
     exported,
     declared: (exported.flags & SymbolFlags.Alias) === 0 ? exported : checker.getAliasedSymbol(exported),

@@ -23,15 +23,22 @@ export interface Export {
 }
 
 /**
- * Reads with the compiler what declaration files export, as a program that imports them sees it.
+ * Reads with the compiler what files export, as a program that imports them sees it.
  *
  * @param entries - the files, by the name with which they are imported @returns their exports, by file
  */
-export function readExports(entries: ReadonlyMap<string, string>): ReadonlyMap<string, readonly Export[]> {
+export function readExports(
+  entries: ReadonlyMap<string, string>,
+  options: object,
+): ReadonlyMap<string, readonly Export[]> {
   const files = [...entries.values()];
   // The exports of a package may name a bundle that exists only once it was packed.
   const paths = Object.fromEntries(Array.from(entries, ([name, file]) => [name, [file]]));
-  return withProject(files, { paths }, (project) => new Map(files.map((file) => [file, describe(file, project)])));
+  return withProject(
+    files,
+    { paths, ...options },
+    (project) => new Map(files.map((file) => [file, describe(file, project)])),
+  );
 }
 
 function describe(file: string, project: Project): readonly Export[] {

@@ -47,11 +47,15 @@ async function apis(admin: Admin): Promise<Things> {
   });
 }
 
+/** The names in the reference, which is generated from the settings. */
+export function documentedTopicConfigs(root: string): string[] {
+  return readFileSync(join(root, 'docs/reference/topic-settings.md'), 'utf8').match(/(?<=^### `)[^`]+/gm) ?? [];
+}
+
 /** Those that Apache Kafka does not have are described only when they are asked for. */
 async function topicConfigs(admin: Admin, root: string): Promise<Things> {
   const topic = 'surface';
-  const manual = readFileSync(join(root, 'docs', 'reference', 'topic-settings.md'), 'utf8');
-  const configurationKeys = Array.from(manual.matchAll(/^### `([^`]+)`/gm), ([, name = '']) => name);
+  const configurationKeys = documentedTopicConfigs(root);
   await admin.createTopics({ topics: [topic] });
   const [described] = await admin.describeConfigs({
     resources: [{ resourceType: ConfigResourceTypes.TOPIC, resourceName: topic, configurationKeys }],

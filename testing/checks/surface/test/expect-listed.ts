@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import { listFile } from '../src/offered.ts';
+import { listFile } from '../src/root.ts';
 import { missingFrom, parseSurface, type Surface } from '../src/surface.ts';
 
 const removal = `Users were promised this, and it is gone. Offer it again: what moved to another package is exported from its old place too, and a renamed option, key or metric keeps its old name beside the new one.
@@ -8,7 +8,7 @@ If it has to go, that is a decision: take it out of testing/checks/surface/surfa
 Gone:`;
 
 const addition =
-  'Something new is offered. If users may rely on it, `pnpm surface` adds it to testing/checks/surface/surface.txt. New:';
+  'Something new is offered. If users may rely on it, `npm run surface` adds it to testing/checks/surface/surface.txt. New:';
 
 export const wholeList: Surface = parseSurface(readFileSync(listFile, 'utf8'));
 

@@ -1,9 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { commandsWithJson } from '../src/commands.ts';
+import { exportsInSources } from '../src/exports.ts';
 import { uncoveredCommands } from '../src/observed/commands.ts';
 import { observeRegistry, registryRoutes, uncoveredRoutes } from '../src/observed/registry.ts';
-import { readOffered } from '../src/offered.ts';
-import { mergeSurfaces, type Surface, splitSurface } from '../src/surface.ts';
+import { readOffered, settingsInSources } from '../src/offered.ts';
+import { root } from '../src/root.ts';
+import { mergeSurfaces, missingFrom, type Surface, splitSurface } from '../src/surface.ts';
 import { expectMissed, expectNothingGone, expectNothingNew, wholeList } from './expect-listed.ts';
 
 // commands.long.test.ts runs the commands.
@@ -18,6 +20,12 @@ describe('what users can rely on', () => {
   it('is still offered', () => expectNothingGone(listed, offered));
 
   it('is on the list', () => expectNothingNew(listed, offered));
+
+  it('has the same exports and settings in the sources as in the build', async () => {
+    const inSources = mergeSurfaces(await settingsInSources(), exportsInSources(root, ['@streambus']));
+    const built = new Map([...offered].filter(([thing]) => /^(export|command|config|topic-config) /.test(thing)));
+    expect([missingFrom(inSources, built), missingFrom(built, inSources)]).toEqual([[], []]);
+  });
 
   it.each([
     'export streambus value startBroker',
@@ -42,12 +50,12 @@ describe('what users can rely on', () => {
 });
 
 describe('the list covers', () => {
-  it('every route of the registry: add a request to src/observed/registry.ts, and run pnpm surface', () => {
+  it('every route of the registry: add a request to src/observed/registry.ts, and run npm run surface', () => {
     const planted = 'GET /subjects/:subject/planted';
     expect(uncoveredRoutes([...registryRoutes(), planted], listed)).toEqual([planted]);
   });
 
-  it('every command with --json: add a step to src/observed/command-steps.ts, and run pnpm surface', () => {
+  it('every command with --json: add a step to src/observed/command-steps.ts, and run npm run surface', () => {
     const commands = commandsWithJson(offered);
     expect(commands).toContain('topics list');
     expect(uncoveredCommands([...commands, 'topics planted'], runs)).toEqual(['topics planted']);
