@@ -8,7 +8,7 @@ import { workerFlags } from './scripts/test/worker-flags.ts';
 import { workspaceDirectories } from './scripts/workspace.ts';
 
 const repositoryRoot = import.meta.dirname;
-// Tests run from source; what is published is tested from packed tarballs by `pnpm verify`.
+// Tests run from source; what is published is tested from packed tarballs by `npm run verify`.
 // Node gets these too, so `import` is not among them: it would make `require` load the ESM entry of a package.
 const conditions = ['@streambus/source', 'node', 'default'];
 

@@ -1,4 +1,4 @@
-// pnpm changeset [COMMAND]: runs changesets. It releases the dependents of a package, but a bundle has its contents as devDependencies,
+// npm run changeset -- [COMMAND]: runs changesets. It releases the dependents of a package, but a bundle has its contents as devDependencies,
 // which do not count. So during `version` and `status`, each changeset names the bundles too. `version` also writes the CHANGELOGs.
 // After a changeset is added, it asks for the last line, which says whether behavior changes.
 import { spawnSync } from 'node:child_process';

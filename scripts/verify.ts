@@ -1,4 +1,4 @@
-// pnpm verify [--oldest-node]: checks the packages as users get them, on the oldest version of each supported line of Node, or only
+// npm run verify -- [--oldest-node]: checks the packages as users get them, on the oldest version of each supported line of Node, or only
 // of the first.
 import { parseArgs } from 'node:util';
 import { manifestOf, root } from './verify/command.ts';

@@ -20,7 +20,7 @@ interface Released {
 
 const described = (bump: string): Released => ({ bump, isDescribed: true });
 
-describe('pnpm changeset version', () => {
+describe('npm run changeset -- version', () => {
   const repository = readRepository(root);
 
   /** Releases a copy of the manifests, checks the result against the repository's rules, and returns the released packages. */
@@ -32,7 +32,7 @@ describe('pnpm changeset version', () => {
         cpSync(join(root, file), join(copy, file));
       }
       for (const [name, text] of Object.entries(changesets)) writeFileSync(join(copy, '.changeset', name), text);
-      const [, ...script] = `${repository.rootManifest.scripts?.['changeset']}`.split(' ');
+      const script = `${repository.rootManifest.scripts?.['changeset']}`.split(' ').slice(-1);
       const args = [...script.map((file) => join(root, file)), 'version'];
       const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: copy, encoding: 'utf8' });
       if (status !== 0) throw new Error(stdout + stderr);
