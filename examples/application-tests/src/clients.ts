@@ -8,5 +8,6 @@ export function createKafka(bootstrap: string, config: Partial<KafkaConfig> = {}
 
 /** Resolves when a condition is met. */
 export async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
+  // biome-ignore lint/style/noRestrictedGlobals: an application has no Clock port.
   while (!(await condition())) await new Promise((resolve) => setTimeout(resolve, 20));
 }

@@ -23,6 +23,7 @@ export const endlessWait = example<Partial<KafkaConfig>, TestBroker>({
       () => 'please try again',
     );
     try {
+      // biome-ignore lint/style/noRestrictedGlobals: an application has no Clock port.
       const timeout = new Promise((resolve) => setTimeout(resolve, 5_000, 'none'));
       assert.equal(await Promise.race([response, timeout]), 'please try again');
     } finally {

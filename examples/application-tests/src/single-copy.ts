@@ -20,6 +20,7 @@ export const singleCopy = example<{ readonly acks: number }, RunningCluster>({
       // Clients still reach the leader.
       cluster.partition([1], [2, 3]);
       const confirmed = producer.send({ topic: payments.name, acks, messages: [{ value: '9.50' }] });
+      // biome-ignore lint/style/noRestrictedGlobals: an application has no Clock port.
       await Promise.race([confirmed, new Promise((resolve) => setTimeout(resolve, 2_000))]);
       await cluster.kill(1);
       await confirmed;

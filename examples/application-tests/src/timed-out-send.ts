@@ -11,6 +11,7 @@ export const timedOutSend = example<(send: Send) => Promise<unknown>, TestBroker
   right: (send) => send(),
 
   async wrong(send) {
+    // biome-ignore lint/style/noRestrictedGlobals: an application has no Clock port.
     const late = new Promise((resolve) => setTimeout(resolve, 50, 'late'));
     const first = send();
     // The first attempt is not over: its record is already written.

@@ -1,4 +1,6 @@
+// biome-ignore lint/style/noRestrictedImports: the Disk port has no owners.
 import { constants, existsSync, type Stats } from 'node:fs';
+// biome-ignore lint/style/noRestrictedImports: the Disk port has no owners.
 import { open, readdir, stat } from 'node:fs/promises';
 import { processDirectory, writtenByCommands } from '@streambus/broker-api';
 

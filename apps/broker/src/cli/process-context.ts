@@ -31,6 +31,7 @@ export const processContext: CliContext = {
     process.geteuid?.() === 0
       ? async (dataDir) => (await import('./hand-over-files.ts')).handOverFiles(dataDir)
       : undefined,
+  // biome-ignore lint/nursery/noJsRestrictedProperties: no port exists when the process starts.
   startedAtMs: performance.timeOrigin,
   version: () => version,
   stopSignal,

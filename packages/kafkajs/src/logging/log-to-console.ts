@@ -10,5 +10,6 @@ const consoleMethods: Readonly<Record<string, 'error' | 'warn' | 'info'>> = {
 export function logToConsole(entry: LogEntry): void {
   const fields = { level: entry.label, ...entry.log };
   fields.message = entry.namespace === '' ? `${fields.message}` : `[${entry.namespace}] ${fields.message}`;
+  // biome-ignore lint/style/noRestrictedGlobals: kafkajs logs with console, which applications replace.
   console[consoleMethods[entry.label] ?? 'log'](JSON.stringify(fields));
 }

@@ -1,4 +1,6 @@
+// biome-ignore lint/style/noRestrictedImports: applications pass Node's own sockets and options.
 import type * as net from 'node:net';
+// biome-ignore lint/style/noRestrictedImports: applications pass Node's own sockets and options.
 import type * as tls from 'node:tls';
 import type { logLevel } from './enums.ts';
 import type { Logger, logCreator } from './logger.ts';

@@ -4,6 +4,7 @@
 /** Whether a value is a `Uint8Array` or a `Buffer`, of any realm. */
 export function isUint8Array(value: unknown): value is Uint8Array {
   return (
+    // biome-ignore lint/plugin: this is the fast path.
     value instanceof Uint8Array ||
     (ArrayBuffer.isView(value) && (value as Uint8Array)[Symbol.toStringTag] === 'Uint8Array')
   );

@@ -9,8 +9,8 @@ const longLimitMs = 300_000;
 const mark = /\b(TODO|FIXME|XXX|HACK)\b/;
 
 const violationsIn = fromSyntax((file, syntax) => {
-  const visits = syntax.visits.filter(({ type }) => type === 'CallExpression' || type === 'MemberExpression');
-  return [checkTests, checkLimits, checkWaits, checkMarks].flatMap((check) => check(file, { ...syntax, visits }));
+  const nodes = syntax.nodes.filter(({ type }) => type === 'CallExpression' || type === 'MemberExpression');
+  return [checkTests, checkLimits, checkWaits, checkMarks].flatMap((check) => check(file, { ...syntax, nodes }));
 });
 
 /** Checks that no test is skipped or has an unsuitable timeout, and that no comment promises future work. */
@@ -18,8 +18,8 @@ export function checkHonesty(repository: Repository): Violation[] {
   return repository.packages.flatMap((pkg) => pkg.files).flatMap(violationsIn);
 }
 
-function checkTests(file: SourceFile, { visits, lineOf }: Syntax): Violation[] {
-  return visits.flatMap(({ node }) => {
+function checkTests(file: SourceFile, { nodes, lineOf }: Syntax): Violation[] {
+  return nodes.flatMap((node) => {
     if (node.type !== 'MemberExpression') return [];
     const member = nameOf(node['property']);
     const owner = ownerName(node['object']);
@@ -31,8 +31,8 @@ function checkTests(file: SourceFile, { visits, lineOf }: Syntax): Violation[] {
 }
 
 /** A long test may have a longer timeout than the default, but not a shorter one. An ordinary test has none of its own. */
-function checkLimits(file: SourceFile, { visits, lineOf }: Syntax): Violation[] {
-  return visits.flatMap(({ node }) => {
+function checkLimits(file: SourceFile, { nodes, lineOf }: Syntax): Violation[] {
+  return nodes.flatMap((node) => {
     const { type, callee, arguments: given = [] } = node as SyntaxNode & { callee?: SyntaxNode; arguments?: unknown[] };
     const hasBody = given.some((argument) => (argument as SyntaxNode).type === 'ArrowFunctionExpression');
     if (type !== 'CallExpression' || !hasBody || !suites.has(ownerName(callee) ?? '')) return [];
@@ -61,8 +61,8 @@ function numberOf(node: unknown): number {
 }
 
 /** `vi.waitFor` and `vi.waitUntil` time out after one second by default, which is too short on a busy machine. */
-function checkWaits(file: SourceFile, { visits, lineOf }: Syntax): Violation[] {
-  return visits.flatMap(({ node }) => {
+function checkWaits(file: SourceFile, { nodes, lineOf }: Syntax): Violation[] {
+  return nodes.flatMap((node) => {
     const { type, callee, arguments: given } = node as SyntaxNode & { callee?: SyntaxNode; arguments?: unknown[] };
     if (type !== 'CallExpression' || callee?.type !== 'MemberExpression' || nameOf(callee['object']) !== 'vi')
       return [];

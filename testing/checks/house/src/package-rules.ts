@@ -58,7 +58,7 @@ function checkRoot({ packages, rootManifest }: Repository): Violation[] {
 }
 
 function checkSolution({ directory, manifest, tsconfigs }: WorkspacePackage, repository: Repository): Violation[] {
-  // A new service needs no entry: `pnpm verify` finds the tsconfig files of all packages.
+  // A new service needs no entry: `npm run verify` finds the tsconfig files of all packages.
   if (directory.startsWith('internal/services/')) return [];
   const all = repository.rootReferences['tsconfig.json'] ?? [];
   const build = repository.rootReferences['tsconfig.build.json'] ?? [];

@@ -16,13 +16,13 @@ function checkLength({ path, text }: SourceFile): Violation[] {
 }
 
 /** A spread of an object literal saves lines, but switches off TypeScript's check for excess properties. */
-function checkSpreads(file: SourceFile, { visits, lineOf }: Syntax): Violation[] {
-  return visits
+function checkSpreads(file: SourceFile, { nodes, lineOf }: Syntax): Violation[] {
+  return nodes
     .filter(
-      ({ type, node }) =>
-        type === 'SpreadElement' && isNode(node['argument']) && node['argument'].type === 'ObjectExpression',
+      (node) =>
+        node.type === 'SpreadElement' && isNode(node['argument']) && node['argument'].type === 'ObjectExpression',
     )
-    .map(({ node }) =>
+    .map((node) =>
       violation(`${file.path}:${lineOf(node.start)}`, 'spreads an object literal; write its properties directly'),
     );
 }

@@ -10,25 +10,12 @@ export interface SyntaxNode {
   readonly [field: string]: unknown;
 }
 
-/** A node with its parent. */
-export interface Visit {
-  readonly type: string;
-  readonly node: SyntaxNode;
-  readonly parent: SyntaxNode | undefined;
-  /** The field of the parent in which the node stands. */
-  readonly field: string;
-}
-
 /** A parsed file. */
 export interface Syntax {
-  readonly visits: readonly Visit[];
+  readonly nodes: readonly SyntaxNode[];
   readonly comments: readonly Comment[];
   /** The modules that the file imports or re-exports from, statically or by `import()`, types included. */
-  readonly imports: readonly {
-    readonly specifier: string;
-    readonly names: readonly string[];
-    readonly offset: number;
-  }[];
+  readonly imports: readonly { readonly specifier: string; readonly offset: number }[];
   lineOf(offset: number): number;
 }
 
@@ -70,19 +57,19 @@ export const readImports: (file: SourceFile) => Pick<Syntax, 'imports' | 'lineOf
 function parse(file: SourceFile): Syntax {
   const { program, comments, errors } = parseSync(file.path, file.text, parserOptions);
   if (errors[0]) throw new Error(`${file.path}: ${errors[0].message}`);
-  const visits: Visit[] = [];
-  walk(program as unknown as SyntaxNode, undefined, '', visits);
-  const imports = visits.filter(({ type }) => importTypes.has(type)).flatMap(importOf);
-  return { visits, comments, imports, lineOf: lineFinder(file.text) };
+  const nodes: SyntaxNode[] = [];
+  walk(program as unknown as SyntaxNode, nodes);
+  const imports = nodes.filter(({ type }) => importTypes.has(type)).flatMap(importOf);
+  return { nodes, comments, imports, lineOf: lineFinder(file.text) };
 }
 
-function walk(node: SyntaxNode, parent: SyntaxNode | undefined, field: string, visits: Visit[]): void {
-  visits.push({ type: node.type, node, parent, field });
+function walk(node: SyntaxNode, nodes: SyntaxNode[]): void {
+  nodes.push(node);
   for (const name in node) {
     const value = node[name];
     if (typeof value !== 'object') continue;
-    if (isNode(value)) walk(value, node, name, visits);
-    else if (Array.isArray(value)) for (const child of value) if (isNode(child)) walk(child, node, name, visits);
+    if (isNode(value)) walk(value, nodes);
+    else if (Array.isArray(value)) for (const child of value) if (isNode(child)) walk(child, nodes);
   }
 }
 
@@ -90,17 +77,13 @@ export function isNode(value: unknown): value is SyntaxNode {
   return typeof value === 'object' && value !== null && 'type' in value && typeof value.type === 'string';
 }
 
-function importOf({ node }: Visit): Syntax['imports'] {
+function importOf(node: SyntaxNode): Syntax['imports'] {
   const specifier = stringOf(node['source'] ?? node['argument']);
-  if (specifier === undefined) return [];
-  const names = (Array.isArray(node['specifiers']) ? node['specifiers'] : [])
-    .filter(isNode)
-    .flatMap((one) => nameOf(one['imported'] ?? one['local']) ?? []);
-  return [{ specifier, names, offset: node.start }];
+  return specifier === undefined ? [] : [{ specifier, offset: node.start }];
 }
 
 /** The text of a string literal. */
-export function stringOf(node: unknown): string | undefined {
+function stringOf(node: unknown): string | undefined {
   if (!isNode(node)) return undefined;
   if (node.type === 'TSLiteralType') return stringOf(node['literal']);
   return node.type === 'Literal' && typeof node['value'] === 'string' ? node['value'] : undefined;

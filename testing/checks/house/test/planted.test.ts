@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bans } from '../src/ban-list.ts';
-import { checkBans } from '../src/ban-rules.ts';
+import { checkCommands } from '../src/command-rules.ts';
 import { checkCycles } from '../src/cycle-rules.ts';
 import { checkHonesty } from '../src/honesty-rules.ts';
 import { checkDirectoryLayers, checkLayers } from '../src/layer-rules.ts';
@@ -15,7 +14,7 @@ describe('a repository without violations', () => {
   it('passes every rule', () => {
     const repository = smallRepository();
     expect(describeViolations(checkLayers(repository, smallLayers))).toEqual([]);
-    expect(describeViolations(checkBans(repository, bans, []))).toEqual([]);
+    expect(describeViolations(checkCommands(repository))).toEqual([]);
     expect(describeViolations(checkSizes(repository))).toEqual([]);
     expect(describeViolations(checkCycles(repository))).toEqual([]);
     expect(describeViolations(checkHonesty(repository))).toEqual([]);
@@ -198,71 +197,23 @@ describe('layers, planted', () => {
   });
 });
 
-describe('the ban list, planted', () => {
-  const usesOf = (text: string, path = 'src/planted.ts'): string[] =>
-    describeViolations(checkBans(smallRepository({ right: { files: { [path]: text } } }), bans, []));
-
-  const sampleOf: Readonly<Record<string, string>> = {
-    Date: 'export const now = new Date();',
-    'node:crypto#random*': "import { randomUUID } from 'node:crypto'; randomUUID();",
-    'crypto.random*': 'crypto.randomUUID();',
-    'instanceof Uint8Array': '[] instanceof Uint8Array;',
-  };
-
-  it.each(bans.map(({ what, instead }) => ({ what, instead })))(
-    '$what is found, with its replacement',
-    ({ what, instead }) => {
-      const [specifier = '', name] = what.split('#');
-      const isModule = what.startsWith('node:') || name !== undefined;
-      const moduleText =
-        name === undefined
-          ? `import * as it from '${specifier}'; it;`
-          : `import { ${name} } from '${specifier}'; ${name};`;
-      const found = usesOf(sampleOf[what] ?? (isModule ? moduleText : `${what}(1);`));
-      expect(found).toHaveLength(1);
-      expect(found[0]).toContain('packages/right/src/planted.ts:1');
-      expect(found[0]).toContain(instead);
-    },
-  );
+describe('commands, planted', () => {
+  const withScript = (sim: string, text = '') =>
+    checkCommands({
+      ...smallRepository({}, { documents: [{ path: 'page.md', text }] }),
+      rootManifest: { name: 'root', scripts: { sim } },
+    });
 
   it.each([
-    ['in brackets', "Date['now']();"],
-    ['through globalThis', 'globalThis.setTimeout(() => {}, 1);'],
-    ['two steps through globalThis', 'globalThis.Date.now();'],
-    ['handed on as a value', 'export const timer = setTimeout;'],
-    ['as a default of a parameter', 'export function f(now = Date.now) { return now; }'],
-    ['in shorthand', 'export const o = { setTimeout };'],
-    ['called as a function', 'export const text = Date();'],
-    ['by import()', "export const fs = () => import('node:fs');"],
-    ['as a re-export', "export { readFile } from 'node:fs/promises';"],
-    ['logging', "console.log('x');"],
-  ])('found %s', (_what, text) => {
-    expect(usesOf(text)).toHaveLength(1);
-  });
+    ['pnpm sim', 1],
+    ['npx pnpm --filter a b', 1],
+    ['npx vitest run a -u', 1],
+    ['npm run sim raft --seed 1', 1],
+    ['`npm run sim -- --seed 1`, `npm start --prefix a`, `npx pnpm add a`', 0],
+  ])('%s', (text, count) => expect(withScript('(node scripts/setup.mjs) && node a.ts', text)).toHaveLength(count));
 
-  it.each([
-    ['a date of a given moment', 'export const d = new Date(5).toISOString(); export const y = Date.UTC(2025);'],
-    ['a method of that name', 'export const o = { setTimeout() {} }; o.setTimeout();'],
-    ['words in comments and strings', "// Date.now\nexport const s = 'Math.random()';"],
-    ['a type', 'export interface I { console: Date }'],
-    ['hashing', "import { createHash } from 'node:crypto'; createHash('sha256');"],
-  ])('free: %s', (_what, text) => {
-    expect(usesOf(text)).toEqual([]);
-  });
-
-  it('tests are free', () => {
-    expect(usesOf('setTimeout(() => {}, 1);', 'test/a.test.ts')).toEqual([]);
-  });
-
-  it('an allowance holds for its place alone, and must be needed', () => {
-    const repository = smallRepository({ right: { files: { 'src/a.ts': 'Date.now();', 'src/b.ts': 'Date.now();' } } });
-    const allowance = { path: 'packages/right/src/a.ts', what: 'Date.now', why: 'planted' };
-    expect(describeViolations(checkBans(repository, bans, [allowance]))).toEqual([
-      expect.stringContaining('packages/right/src/b.ts:1: Date.now is banned'),
-    ]);
-    expect(describeViolations(checkBans(smallRepository(), bans, [allowance]))).toEqual([
-      expect.stringContaining('the allowance of Date.now is no longer needed'),
-    ]);
+  it.each(['node a.ts', 'node scripts/setup.mjs && node a.ts'])('a script that would run on Node 20: %s', (script) => {
+    expect(withScript(script)).toHaveLength(1);
   });
 });
 

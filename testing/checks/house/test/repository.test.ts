@@ -1,9 +1,8 @@
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { allowances, bans } from '../src/ban-list.ts';
-import { checkBans } from '../src/ban-rules.ts';
 import { checkChangesets } from '../src/changeset-rules.ts';
+import { checkCommands } from '../src/command-rules.ts';
 import { checkCycles } from '../src/cycle-rules.ts';
 import { checkHonesty } from '../src/honesty-rules.ts';
 import { checkDirectoryLayers, checkLayers } from '../src/layer-rules.ts';
@@ -39,8 +38,8 @@ describe('this repository', () => {
     expect(describeViolations(checkCycles(repository))).toEqual([]);
   });
 
-  it('uses clock, randomness, disk and network only through the ports', () => {
-    expect(describeViolations(checkBans(repository, bans, allowances))).toEqual([]);
+  it('spells its commands so that they work with only Node 20 and npm', () => {
+    expect(describeViolations(checkCommands(repository))).toEqual([]);
   });
 
   it('keeps files short, and spreads no object literals', () => {

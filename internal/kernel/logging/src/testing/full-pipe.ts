@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+// biome-ignore lint/style/noRestrictedImports: the Disk port has no named pipes.
 import { closeSync, constants, openSync, readSync, writeSync } from 'node:fs';
 
 /** A named pipe that is full, so that no write completes until it is read. */

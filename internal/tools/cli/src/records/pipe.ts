@@ -1,4 +1,6 @@
+// biome-ignore lint/style/noRestrictedImports: the Disk port has no pipes.
 import { constants, createReadStream, openSync, statSync } from 'node:fs';
+// biome-ignore lint/style/noRestrictedImports: the Disk port has no pipes.
 import { Socket } from 'node:net';
 import type { Readable } from 'node:stream';
 

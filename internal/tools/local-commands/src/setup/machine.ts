@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+// biome-ignore lint/style/noRestrictedImports: the Disk port has no owners, modes or links.
 import { realpath, stat } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import type { Network } from '@streambus/runtime';

@@ -1,3 +1,4 @@
+// biome-ignore lint/style/noRestrictedImports: the Disk port has no file modes.
 import { mkdir, mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { createNodeDisk } from '@streambus/runtime/node';
