@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { drawDisruptions } from './chart.ts';
 import { formatRounds, formatTable, readRow, renderSlower, renderTable } from './render.ts';
 import type { Results } from './results.ts';
-import { headlines, rates, tables } from './tables.ts';
+import { brokerFailures, headlines, rates, tables } from './tables.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 const pages = [
@@ -20,6 +20,7 @@ export function renderDocuments(results: Results): Map<string, string> {
     ...Object.entries(tables).map(([name, table]) => [name, renderTable(results, table)] as const),
     ['setup', renderSetup(results)],
     ['headlines', renderHeadlines(results)],
+    ['broker-failure', renderBrokerFailure(results)],
     ['slower', renderSlower(results, Object.values(tables))],
   ]);
   const fill = (_content: string, name: string): string => {
@@ -55,4 +56,12 @@ function renderHeadlines(results: Results): string {
     [`on ${results.machine.cores} cores that clients and servers share`, 'StreamBus: median (range)'],
     rows,
   );
+}
+
+function renderBrokerFailure(results: Results): string {
+  const rows = brokerFailures.map((row) => {
+    const { ours, theirs } = readRow(results, row);
+    return [row.label, ...[ours, theirs].map((delaysMs) => formatRounds(delaysMs.map((ms) => ms / 1000)))];
+  });
+  return formatTable(['longest delay of a record, in seconds', 'StreamBus', 'Apache Kafka'], rows);
 }

@@ -163,3 +163,11 @@ export const headlines: readonly Row[] = [
     'kafka',
   ),
 ];
+
+/** The README's table of what clients notice. It has every fault that is measured. */
+export const brokerFailures: readonly Row[] = [
+  ...Object.entries(faults).map(([name, label]) =>
+    row(`${label}, librdkafka`, `${name}-librdkafka`, 'longestMs', kafka.system),
+  ),
+  row('silent machine, `@streambus/client`', 'silent-client', 'longestMs', kafka.system),
+];

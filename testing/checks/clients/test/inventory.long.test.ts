@@ -32,7 +32,6 @@ it('can write and read every kind of the inventory', () => {
 describe.skipIf(!hasSeaweedFs())('an operator who follows the manual (needs weed)', () => {
   const standbyGuide = new Page('guides/set-up-a-standby.md');
   const failover = new Page('guides/fail-over.md');
-  const failback = new Page('guides/fail-back.md');
   // backup-manual.long.test.ts runs the drill at the end of this page.
   const restore = new Page('guides/restore.md');
   const resources = new AsyncDisposableStack();
@@ -111,19 +110,19 @@ describe.skipIf(!hasSeaweedFs())('an operator who follows the manual (needs weed
 
   it('fails back, and is told what only the primary had', async () => {
     await primary.start();
-    await terminal.run(failback.block('credentials'));
+    await terminal.run(failover.block('credentials'));
     terminal.distribute('mirrors', primary);
-    const { code, output } = await terminal.try(failback.block('never copied'));
+    const { code, output } = await terminal.try(failover.block('never copied'));
     expect(code, output).toBe(1);
     expect(output).toMatch(/orders-0: offsets \d+/);
     expect(readFileSync(join(terminal.directory, 'uncopied/orders.ndjson'), 'utf8')).toMatch(/"value":"[a-z]+3"/);
     expect(refusedIn(output)).toEqual(['_schemas', 'clicks', 'mails', 'prices']);
     for (const topic of ['clicks', 'mails', 'prices'])
-      await terminal.run(failback.block('never copied', 1), { 'delete clicks': `delete ${topic}` });
-    await terminal.run(failback.block('never copied', 2));
-    const advice = await terminal.run(failback.block('follow'));
-    await terminal.insist(failback.block('follow', 1));
-    const stopped = await terminal.insist(failback.block('Move the applications'));
+      await terminal.run(failover.block('never copied', 1), { 'delete clicks': `delete ${topic}` });
+    await terminal.run(failover.block('never copied', 2));
+    const advice = await terminal.run(failover.block('follow'));
+    await terminal.insist(failover.block('follow', 1));
+    const stopped = await terminal.insist(failover.block('Move the applications'));
     expect(stopped).toContain('all records were copied');
     await expectState(primary, await read(standby, mirrored), `${advice}${stopped}`);
     await expectEachRunOnce(primary);
@@ -131,12 +130,12 @@ describe.skipIf(!hasSeaweedFs())('an operator who follows the manual (needs weed
 
   it('restores the standby, and fails over to it without a loss', async () => {
     await fill(primary, 5);
-    await terminal.run(failback.block('Restore the standby'));
+    await terminal.run(failover.block('Restore the standby'));
     await terminal.insist(standbyGuide.block('Check it'));
     expect(await terminal.insist(failover.block('still runs'))).toContain('all records were copied');
     await expectState(standby, await read(primary, mirrored));
     await expectEachRunOnce(standby);
-    expect([...failover.unusedCommands, ...failback.unusedCommands]).toEqual([]);
+    expect(failover.unusedCommands).toEqual([]);
     await standby.kill();
   });
 

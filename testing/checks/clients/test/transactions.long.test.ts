@@ -5,7 +5,7 @@ import kafkajs from 'kafkajs';
 import { expect, it } from 'vitest';
 import { runScript } from '../src/index.ts';
 
-const manual = new URL('../../../../docs/guides/transactions-in-other-clients.md', import.meta.url);
+const manual = new URL('../../../../docs/guides/transactions.md', import.meta.url);
 
 /** The kafkajs program of the manual, for this broker. */
 async function billingProgram(bootstrap: string): Promise<string> {

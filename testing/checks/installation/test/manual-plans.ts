@@ -169,17 +169,12 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     steps: {
       SIGTERM: { within: 'console.log = () => process.kill(process.pid);\nEXCERPT' },
       'queues create': { before: 'streambus topics delete mails --yes' },
+      AbortSignal: { ...withMails, before: 'stop', until: 'not added' },
+      'groups alter': { before: 'broker; streambus queues create mails' },
     },
   },
   'docs/guides/from-pg-boss.md': {
     steps: { createQueue: { within: client('EXCERPT\nawait new Promise(() => {});'), until: 'mail to ann' } },
-  },
-  'docs/guides/jobs-during-outages.md': {
-    setUp: '',
-    steps: {
-      AbortSignal: { ...withMails, until: 'not added' },
-      'groups alter': { before: 'broker; streambus queues create mails' },
-    },
   },
   'docs/guides/job-status.md': {
     steps: {
@@ -204,6 +199,13 @@ export const plans: Readonly<Record<string, PagePlan>> = {
       'const addId': { within: withReports },
       keepId: { within: withReports },
       removeJobs: { within: withReports },
+      'sales-march': { within: withReports },
+      'exportPage(': {
+        within: client(
+          "const exportPage = (_, page) => page < 2 || console.log('exported');\nEXCERPT\nawait new Promise(() => {});",
+        ),
+        until: 'exported',
+      },
       'type Export': { run: compiled },
     },
   },
@@ -236,21 +238,8 @@ export const plans: Readonly<Record<string, PagePlan>> = {
       },
     },
   },
-  'docs/guides/fail-back.md': ofInventory,
   'docs/guides/fail-over.md': ofInventory,
   'docs/guides/set-up-a-standby.md': ofInventory,
-  'docs/guides/long-jobs.md': {
-    steps: {
-      'sales-march': { within: withReports },
-      'exportPage(': {
-        within: client(
-          "const exportPage = (_, page) => page < 2 || console.log('exported');\nEXCERPT\nawait new Promise(() => {});",
-        ),
-        until: 'exported',
-      },
-    },
-  },
-  'docs/guides/migrate-schemas.md': { setUp: `${oldRegistry}; broker` },
   'docs/guides/nestjs.md': {
     steps: {
       '@nestjs': {
@@ -262,16 +251,6 @@ export const plans: Readonly<Record<string, PagePlan>> = {
       },
     },
   },
-  'docs/guides/transactions-in-other-clients.md': {
-    setUp: `broker; ${orders}; streambus topics create bills`,
-    steps: {
-      'billing-1': {
-        within: client("EXCERPT\nfor await (const { value } of cluster.read('bills')) console.log(String(value));"),
-        until: 'bill: {',
-      },
-    },
-  },
-  'docs/guides/validate-records.md': withOrders,
   'docs/guides/install.md': { setUp: '' },
   'docs/guides/kubernetes.md': { setUp: '' },
   'docs/reference/mirrors.md': { setUp: `${source}; broker`, steps: { 'mirror status': { before: copied } } },
@@ -344,10 +323,13 @@ export const plans: Readonly<Record<string, PagePlan>> = {
       'backup verify': { replace: bucket },
     },
   },
-  'docs/guides/schema-directories.md': { setUp: `broker; ${schemaInGit('schemas/order.avsc')}` },
   'docs/guides/schemas.md': {
     setUp: `broker; ${schemaInGit('order.avsc')}`,
-    steps: { '--decode': { until: 'tea' } },
+    steps: {
+      '--decode': { until: 'tea' },
+      'mkdir -p schemas/acme': { before: schemaInGit('schemas/order.avsc') },
+      '8081 --dry-run': { before: `stop; ${oldRegistry}; broker` },
+    },
   },
   'docs/guides/security.md': { setUp: '' },
   'docs/guides/testing-applications.md': {
@@ -368,7 +350,16 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     steps: { maxAgeMs: { within: client('EXCERPT') } },
   },
   'docs/guides/topics.md': { setUp: 'broker --brokers 3' },
-  'docs/guides/transactions.md': { setUp: `broker; ${orders}`, steps: { 'shipping-1': { until: 'shipping {' } } },
+  'docs/guides/transactions.md': {
+    setUp: `broker; ${orders}; streambus topics create bills`,
+    steps: {
+      'shipping-1': { until: 'shipping {' },
+      'billing-1': {
+        within: client("EXCERPT\nfor await (const { value } of cluster.read('bills')) console.log(String(value));"),
+        until: 'bill: {',
+      },
+    },
+  },
   'docs/tutorials/events.md': {
     setUp: '',
     steps: {

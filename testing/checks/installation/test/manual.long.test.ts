@@ -12,7 +12,7 @@ const manual = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf
   (name) => name.endsWith('.md') && !name.startsWith('internals/'),
 );
 const libraries = readdirSync(join(root, 'packages'));
-/** `pnpm verify` runs only complete programs; excerpts are `js` blocks. */
+/** `npm run verify` runs only complete programs; excerpts are `js` blocks. */
 const withExcerpts = libraries
   .map((name) => `packages/${name}/README.md`)
   .filter((path) => stepsOf(read(path)).some(({ language }) => language === 'js'));
@@ -21,8 +21,17 @@ const pages = ['README.md', 'apps/broker/README.md', ...withExcerpts, ...manual.
   .filter(({ steps }) => steps.length > 0);
 
 const otherPackages = [
-  ...['kafkajs@2', '@platformatic/kafka@2', 'zod@4', '@opentelemetry/api@1', 'bullmq@6', 'ioredis@5'],
-  ...['@nestjs/common@12', '@nestjs/core@12', '@nestjs/platform-express@12', 'typescript@5', '@types/node@24'],
+  'kafkajs@2',
+  '@platformatic/kafka@2',
+  'zod@4',
+  '@opentelemetry/api@1',
+  'bullmq@6',
+  'ioredis@5',
+  '@nestjs/common@12',
+  '@nestjs/core@12',
+  '@nestjs/platform-express@12',
+  'typescript@5',
+  '@types/node@24',
 ];
 
 /** A page gets its own ports and /etc/hosts, reaches no network, and leaves no process behind. */

@@ -1,4 +1,4 @@
-/** Plans for the package READMEs that show excerpts. `pnpm verify` runs the complete programs of every README. */
+/** Plans for the package READMEs that show excerpts. `npm run verify` runs the complete programs of every README. */
 import type { PagePlan, Treatment } from '../src/index.ts';
 
 /** Puts an excerpt of the client's reference between the declarations that it assumes and the code that follows it. */
@@ -73,8 +73,6 @@ export const packagePlans: Readonly<Record<string, PagePlan>> = {
   },
   'docs/tutorials/replicated-store.md': { setUp: '', steps: { startStore: { saveAs: 'bank.mjs' } } },
   'docs/guides/raft-store.md': { setUp: '' },
-  'docs/guides/raft-store-indexes.md': { setUp: '' },
-  'docs/guides/raft-store-expiry.md': { setUp: '' },
   'docs/guides/deploy-a-raft-store.md': { setUp: '', steps: { startStore: { saveAs: 'service.ts' } } },
   'docs/guides/requests-between-nodes.md': {
     setUp: '',
