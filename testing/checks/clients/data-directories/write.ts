@@ -1,7 +1,7 @@
 /**
  * Writes the data directories of a version, and what users have stored in them:
  *
- *     pnpm --filter @streambus-testing/clients data-directories version-3
+ *     npm run data-directories --prefix testing/checks/clients -- version-3
  *
  * A path after the name is the `bin/streambus.js` of another version than this one.
  */

@@ -1,7 +1,7 @@
 /**
  * Writes the bucket of this version, the data directory of its broker, and what users have stored in them:
  *
- *     pnpm --filter @streambus-testing/clients stored-buckets version-2
+ *     npm run stored-buckets --prefix testing/checks/clients -- version-2
  */
 import { writeBucket } from '../src/data-directories/stored-buckets.ts';
 
