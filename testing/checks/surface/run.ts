@@ -16,7 +16,7 @@ console.log(added.length === 0 ? 'nothing is new' : `added:\n${added.map((line) 
 // The dynamic imports load the whole broker, which takes longer than reading one package.
 async function read(target: string): Promise<Surface> {
   if (target.endsWith('.js')) return observeRelease(resolve(target));
-  if (target === 'settings') return (await import('./src/offered.ts')).settingsInSources();
+  if (target === 'settings') return (await import('./src/settings.ts')).settingsInSources(root);
   return exportsInSources(root, [target]);
 }
 

@@ -1,12 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { apiRoutes } from '@streambus/console';
-import { resolveConfig } from 'streambus/internal';
 import { offeredCommands } from './commands.ts';
 import { offeredConsoleApi } from './console-api.ts';
-import { exportsInSources, offeredExports } from './exports.ts';
+import { offeredExports } from './exports.ts';
 import { root } from './root.ts';
-import { documentedTopicConfigs, offeredByBroker, offeredConfiguration } from './served.ts';
+import { offeredByBroker, offeredConfiguration } from './served.ts';
 import type { Surface } from './surface.ts';
 
 /** What users can rely on today, except for the responses and results that `observed` records. */
@@ -24,19 +23,6 @@ export async function readOffered(listed: Surface): Promise<Surface> {
     offeredWarnings(),
   ];
   return new Map(parts.flatMap((part) => [...part]));
-}
-
-/** All lines that a new setting changes, without a build or a broker. */
-export async function settingsInSources(): Promise<Surface> {
-  const names = [
-    ...resolveConfig([]).entries.map(({ key }) => `config ${key}`),
-    ...documentedTopicConfigs(root).map((name) => `topic-config ${name}`),
-  ];
-  return new Map([
-    ...names.map((name) => [name, new Set<string>()] as const),
-    ...(await offeredCommands()),
-    ...exportsInSources(root, ['streambus', 'metadata']),
-  ]);
 }
 
 /** A test of the repository rules keeps this table equal to the codes in the sources. */

@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Admin, ConfigResourceTypes } from '@platformatic/kafka';
 import { makeTemporaryDirectory, runProgram, startBrokerProcess } from '@streambus-testing/harness';
+import { documentedTopicConfigs } from './settings.ts';
 import type { Surface } from './surface.ts';
 
 type Things = Iterable<readonly [string, ReadonlySet<string>]>;
@@ -45,11 +45,6 @@ async function apis(admin: Admin): Promise<Things> {
     const versions = Array.from({ length: maxVersion - minVersion + 1 }, (_, index) => `v${minVersion + index}`);
     return [`api ${name}`, new Set(versions)];
   });
-}
-
-/** The names in the reference, which is generated from the settings. */
-export function documentedTopicConfigs(root: string): string[] {
-  return readFileSync(join(root, 'docs/reference/topic-settings.md'), 'utf8').match(/(?<=^### `)[^`]+/gm) ?? [];
 }
 
 /** Those that Apache Kafka does not have are described only when they are asked for. */

@@ -3,8 +3,9 @@ import { commandsWithJson } from '../src/commands.ts';
 import { exportsInSources } from '../src/exports.ts';
 import { uncoveredCommands } from '../src/observed/commands.ts';
 import { observeRegistry, registryRoutes, uncoveredRoutes } from '../src/observed/registry.ts';
-import { readOffered, settingsInSources } from '../src/offered.ts';
+import { readOffered } from '../src/offered.ts';
 import { root } from '../src/root.ts';
+import { settingsInSources } from '../src/settings.ts';
 import { mergeSurfaces, missingFrom, type Surface, splitSurface } from '../src/surface.ts';
 import { expectMissed, expectNothingGone, expectNothingNew, wholeList } from './expect-listed.ts';
 
@@ -22,7 +23,7 @@ describe('what users can rely on', () => {
   it('is on the list', () => expectNothingNew(listed, offered));
 
   it('has the same exports and settings in the sources as in the build', async () => {
-    const inSources = mergeSurfaces(await settingsInSources(), exportsInSources(root, ['@streambus']));
+    const inSources = mergeSurfaces(await settingsInSources(root), exportsInSources(root, ['@streambus']));
     const built = new Map([...offered].filter(([thing]) => /^(export|command|config|topic-config) /.test(thing)));
     expect([missingFrom(inSources, built), missingFrom(built, inSources)]).toEqual([[], []]);
   });
