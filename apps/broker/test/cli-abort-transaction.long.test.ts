@@ -1,5 +1,4 @@
 import { connect } from '@streambus/client';
-import { defer } from '@streambus/runtime';
 import { startCommand, useBroker } from '@streambus-testing/broker';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Ended } from './cli-process.ts';
@@ -25,7 +24,7 @@ async function createProducer(name: string) {
   await cluster.admin.createTopic(name);
   /** Writes a record in a new transaction. @returns a function that commits it */
   return async (value: string): Promise<() => Promise<void>> => {
-    const [sent, released] = [defer<void>(), defer<void>()];
+    const [sent, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     const committed = cluster.transaction(name, async (transaction) => {
       await transaction.send(name, { value });
       sent.resolve();

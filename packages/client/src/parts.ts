@@ -31,7 +31,7 @@ export { JobData } from './queues/job-data.ts';
 export { checkAddOptions, checkQueueOptions, jobOptionsOf } from './queues/queue-options.ts';
 export { deliveryHeaders } from './records/delivery-options.ts';
 export {
-  checkFields,
+  checkRecordFields,
   copyBytes,
   type OutgoingRecord,
   type SentRecord,
@@ -43,7 +43,6 @@ export { checkTopicName } from './records/topics/topic.ts';
 export { callHandler, isCalledByWork } from './support/closing/current-work.ts';
 export { ClientError, invalid } from './support/errors/client-error.ts';
 export { protocolError } from './support/errors/protocol-error.ts';
-export { withinDeadline } from './support/options/callbacks.ts';
 export { isOpenTelemetry, readOptions } from './support/options/check-options.ts';
 export type { ClientSettings, Login, LoginExchange, TlsOptions } from './support/options/connect-options.ts';
 export { parseBrokers } from './support/options/parse-brokers.ts';

@@ -14,7 +14,7 @@ import {
   type MetadataStateMachine,
   metadataFeature,
 } from '@streambus/metadata';
-import { defer, StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
+import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it, vi } from 'vitest';
 
@@ -222,7 +222,7 @@ describe('proposing metadata to a replicated log', () => {
 });
 
 it('passes a read barrier only when the log has, and fails with it', async () => {
-  const [clock, barrier] = [createManualClock(), defer<void>()];
+  const [clock, barrier] = [createManualClock(), Promise.withResolvers<void>()];
   const proposer = createMetadataProposer({ ...createTestLog(), readBarrier: () => barrier.promise });
   const passed = proposer.readBarrier({ signal: new AbortController().signal });
   await clock.settle();

@@ -1,6 +1,5 @@
 import { CoordinatorError, createGroupCoordinator, type OffsetsLogBatch } from '@streambus/coordinator';
 import { createMemoryOffsetsLog } from '@streambus/coordinator/testing';
-import { defer } from '@streambus/runtime';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { commitErrorOf, commitRequest, committedOffset, createDriverFixture, joinRequest } from './driver-fixture.ts';
@@ -75,7 +74,7 @@ it('responds to the members of a large group in several turns of the event loop'
 describe('commits', () => {
   it('of one turn of the event loop are one append, and so are those that come while it is under way', async () => {
     const latencies: number[] = [];
-    const gate = defer<void>();
+    const gate = Promise.withResolvers<void>();
     const log = createMemoryOffsetsLog({ beforeAppend: () => (log.appendCount === 0 ? gate.promise : undefined) });
     const onCommitLatency = (latencyMs: number): void => void latencies.push(latencyMs);
     const { coordinator, until, clock } = createDriverFixture({}, { log, onCommitLatency });
@@ -121,7 +120,7 @@ describe('commits', () => {
   });
 
   it('that take too long get an error', async () => {
-    const gate = defer<void>();
+    const gate = Promise.withResolvers<void>();
     const log = createMemoryOffsetsLog({ beforeAppend: () => gate.promise });
     const { coordinator, until, clock } = createDriverFixture({ appendTimeoutMs: 700 }, { log });
     await until(coordinator.load(0));
@@ -136,7 +135,7 @@ describe('commits', () => {
 
 describe('partitions', () => {
   it('that are not owned, or still load, get an error', async () => {
-    const gate = defer<void>();
+    const gate = Promise.withResolvers<void>();
     const memory = createMemoryOffsetsLog();
     const offsetsLog = {
       append: memory.append.bind(memory),
@@ -192,7 +191,7 @@ describe('partitions', () => {
   });
 
   it('that are unloaded respond to waiting calls, and a load waits for what is still being appended', async () => {
-    const gate = defer<void>();
+    const gate = Promise.withResolvers<void>();
     const log = createMemoryOffsetsLog({ beforeAppend: () => gate.promise });
     const { coordinator, until, clock } = createDriverFixture({}, { log });
     await until(coordinator.load(0));

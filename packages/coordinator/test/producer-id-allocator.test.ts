@@ -3,7 +3,7 @@ import {
   type ProducerIdAllocatorOptions,
   type ProducerIdBlock,
 } from '@streambus/coordinator';
-import { type Deferred, defer } from '@streambus/runtime';
+import type { Deferred } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 
@@ -13,7 +13,7 @@ function createFixture(options: ProducerIdAllocatorOptions = {}) {
   const requests: Deferred<ProducerIdBlock>[] = [];
   const blockSource = {
     allocateBlock: (): Promise<ProducerIdBlock> => {
-      const request = defer<ProducerIdBlock>();
+      const request = Promise.withResolvers<ProducerIdBlock>();
       requests.push(request);
       return request.promise;
     },

@@ -5,7 +5,7 @@ import {
   createMetadataStore,
   type MetadataStore,
 } from '@streambus/metadata';
-import { defer, InvariantError } from '@streambus/runtime';
+import { InvariantError } from '@streambus/runtime';
 import { describe, expect, it, vi } from 'vitest';
 import { atLevel, configure, raiseTo } from './cluster.ts';
 import { type Behaviour, bench, errorOf, NodeFailure, registration } from './store-bench.ts';
@@ -113,7 +113,7 @@ it('each method proposes the command of its name', async () => {
 describe('a barrier read', () => {
   it('returns the state after a barrier of its own', async () => {
     const { store, clock, proposer, machine } = bench();
-    const barriers = [defer<void>(), defer<void>()];
+    const barriers = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     const versions: number[] = [];
     for (const { promise } of barriers) {
       proposer.readBarrier = () => promise;
@@ -130,7 +130,7 @@ describe('a barrier read', () => {
 
   it('aborts each attempt that it gives up, and keeps its deadline when one of them returns late', async () => {
     const { store, clock, proposer } = bench({ attemptTimeoutMs: 100, timeoutMs: 200 });
-    const late = defer<void>();
+    const late = Promise.withResolvers<void>();
     const readBarrier = vi
       .spyOn(proposer, 'readBarrier')
       .mockReturnValue(new Promise(() => {}))

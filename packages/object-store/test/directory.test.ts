@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Disk, DiskError, defer, nextTurn } from '@streambus/runtime';
+import { type Disk, DiskError, nextTurn } from '@streambus/runtime';
 import { createNodeDisk, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createMemoryDisk, type DiskLoss, type DiskOperation } from '@streambus/runtime/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -119,7 +119,7 @@ it.each([true, false])('fails while its file system is unmounted (the mount poin
 });
 
 it('occupies few threads while its file system hangs, and finishes every call afterwards', async () => {
-  const server = defer<void>();
+  const server = Promise.withResolvers<void>();
   let blocked = 0;
   const disk = createMemoryDisk({
     ...directory,

@@ -2,12 +2,11 @@ import type { AddOptions, AnyCodec, OutgoingRecord, RecordFor, Topic } from '@st
 import {
   ClientError,
   checkAddOptions,
-  checkFields,
+  checkRecordFields,
   checkTopicName,
   encodeRecord,
   invalid,
   JobData,
-  withinDeadline,
 } from '@streambus/client/parts';
 import {
   defineOptions,
@@ -17,6 +16,7 @@ import {
   randomUuid,
   showValue,
   wantsUpgradeNotices,
+  withDeadline,
 } from '@streambus/runtime';
 import { nodeClock, nodeRandom } from '@streambus/runtime/node';
 import * as z from 'zod/mini';
@@ -109,7 +109,7 @@ const callbacks = {
   awaitCallback<T>(name: string, result: PromiseLike<T>): Promise<T> {
     const timeoutError = (): ClientError =>
       new ClientError('CLIENT_TIMEOUT', `${name} has not finished within ${callbackTimeoutMs} ms`, { retriable: true });
-    return withinDeadline(result, { clock: nodeClock, timeoutMs: callbackTimeoutMs, timeoutError });
+    return withDeadline(result, { clock: nodeClock, timeoutMs: callbackTimeoutMs, timeoutError });
   },
 };
 
@@ -143,7 +143,7 @@ export function createOutbox(options: OutboxOptions = {}): Outbox {
     async send(transaction: Queryable, topic: string | Topic<AnyCodec, AnyCodec>, record: OutgoingRecord) {
       return await insert(checkQueryable('send', transaction), (id, trace) => {
         const name = checkTopicName(isObject(topic) ? topic.name : topic);
-        checkFields(record);
+        checkRecordFields(record);
         const encoded = typeof topic === 'string' ? record : encode(topic, record);
         const rowOf = (outgoing: OutgoingRecord): NewRow => toRow(id, name, outgoing, trace);
         return encoded instanceof Promise ? encoded.then(rowOf) : rowOf(encoded);

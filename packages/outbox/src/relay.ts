@@ -10,6 +10,7 @@ import {
   type OptionsReader,
   type Random,
   reportIfProgrammingError,
+  reworded,
   toError,
   upgradeNotice,
   type WarningCode,
@@ -84,7 +85,9 @@ const readOptions: OptionsReader<RelayOptions, RelaySettings> = defineOptions(
   () =>
     z.object({
       pool: z.custom<DatabasePool>(isPool, 'a Pool of pg'),
-      cluster: z.custom<RelayCluster>(is.withMethods('', 'send')[0], 'the result of connect() of @streambus/client'),
+      cluster: z.custom<RelayCluster>(
+        ...reworded(is.withMethods('', 'send'), 'the result of connect() of @streambus/client'),
+      ),
       pollIntervalMs: z.optional(integer(1)),
       minDelayMs: z.optional(integer(0)),
       databaseTimeoutMs: z._default(integer(1), 30_000),

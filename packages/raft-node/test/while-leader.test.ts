@@ -1,6 +1,6 @@
 import { createRaftNode, type Leadership, type RaftNodeEvent, whileLeader } from '@streambus/raft-node';
 import { startTestCluster, startTestNode } from '@streambus/raft-node/testing';
-import { defer, delay } from '@streambus/runtime';
+import { delay } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { createJournal, encode } from './journal.ts';
@@ -48,7 +48,7 @@ describe('whileLeader', () => {
     }
     const stateMachine = createJournal();
     await using node = createRaftNode({ clusterId: 'test', nodeId: 1, storage }, { clock, disk, stateMachine });
-    const seen = defer<string>();
+    const seen = Promise.withResolvers<string>();
     const call = whileLeader(node, () => seen.resolve(stateMachine.entries.join('')));
     await clock.until(node.start());
     expect(await clock.until(seen.promise)).toBe('abcde');
@@ -60,7 +60,7 @@ describe('whileLeader', () => {
     const { clock } = cluster;
     const id = await cluster.leader();
     const { node } = cluster.member(id);
-    const slow = defer<void>();
+    const slow = Promise.withResolvers<void>();
     let runs = 0;
     void whileLeader(node, () => (++runs === 1 ? slow.promise : undefined));
     await clock.advance(100);
@@ -75,7 +75,7 @@ describe('whileLeader', () => {
 
   it('waits while the queue of readers is full', async () => {
     await using test = await startTestNode(createJournal(), { maxWaitingReads: 1 });
-    const ran = defer<boolean>();
+    const ran = Promise.withResolvers<boolean>();
     void test.node.readBarrier();
     void whileLeader(test.node, () => ran.resolve(true));
     expect(await test.clock.until(ran.promise)).toBe(true);

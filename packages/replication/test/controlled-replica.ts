@@ -20,7 +20,7 @@ import {
   type PartitionSettings,
   type ReplicaMemory,
 } from '@streambus/replication';
-import { defer, type StreamBusError } from '@streambus/runtime';
+import type { StreamBusError } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, createRecordingLogger, type DiskLoss } from '@streambus/runtime/testing';
 import { expect } from 'vitest';
 import { mortalDisk } from './mortal-disk.ts';
@@ -77,7 +77,7 @@ export class ControlledReplica {
 
   /** Suspends the matching operations until the returned function is called. */
   hold(operations: RegExp): () => Promise<void> {
-    const { promise, resolve } = defer<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     const { before } = this;
     this.before = (operation) => (operations.test(operation) ? promise : before(operation));
     return () => {

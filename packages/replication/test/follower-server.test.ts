@@ -7,7 +7,7 @@ import {
   type Partition,
   type PartitionFetchRequest,
 } from '@streambus/replication';
-import { defer, silentLogger } from '@streambus/runtime';
+import { silentLogger } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
 import { receivedRequest, receivedResponse } from './cluster/wire.ts';
 import { createReplicas, type Replicas, registration, send } from './replicas.ts';
@@ -140,7 +140,7 @@ describe('a follower’s session (KIP-227)', () => {
   it('does not wait for a busy disk with records that producers wait for', async () => {
     const { clock, leaders, ask } = await createBench(2);
     leaders[0]?.becomeLeader(registration({ partitionEpoch: 2, isr: [1] }));
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     (leaders as Partition[])[0] = readingSlowly(leaders[0] as Partition, disk.promise);
     for (const leader of leaders) send(leader, ['x']);
     await clock.settle();

@@ -1,6 +1,6 @@
 import { createCompression } from '@streambus/kafka';
 import { openPartition, type Partition, type ReplicaMemory } from '@streambus/replication';
-import { defer, silentLogger } from '@streambus/runtime';
+import { silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, type MemoryDisk } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { createReplicas, followerRequest, leaderResponse, registration, send, valuesIn } from './replicas.ts';
@@ -48,7 +48,7 @@ async function replicated(memory: ReplicaMemory, disk?: MemoryDisk) {
 describe('the first records of a replica', () => {
   it('are acknowledged once it is remembered that there are some', async () => {
     const { clock, open } = createReplicas();
-    const durable = defer<void>();
+    const durable = Promise.withResolvers<void>();
     const { memory, told } = createMemory(durable.promise);
     const leader = await open(1, { memory });
     leader.becomeLeader(registration({ replicas: [1], isr: [1] }));
@@ -66,7 +66,7 @@ describe('the first records of a replica', () => {
 
   it('do not count for the leader of a replica that follows before that', async () => {
     const { clock, open } = createReplicas();
-    const durable = defer<void>();
+    const durable = Promise.withResolvers<void>();
     const [leader, follower] = [await open(1), await open(2, { memory: createMemory(durable.promise).memory })];
     leader.becomeLeader(registration());
     follower.becomeFollower({ leaderEpoch: 1, leader: 1 });
@@ -130,7 +130,7 @@ describe('a replica whose files are gone, or end too early', () => {
     const empty = await replicas.open(3);
     empty.becomeLeader(registration({ leaderEpoch: 2, partitionEpoch: 2, replicas: [2, 3], isr: [3] }));
     follower.becomeFollower({ leaderEpoch: 2, leader: 3, uncleanEpoch: 2 });
-    const lowered = defer<void>();
+    const lowered = Promise.withResolvers<void>();
     const { lower } = memory;
     memory.lower = (endOffset) => lower(endOffset).then(() => lowered.promise);
     const fetch = follower.nextFetch();

@@ -8,7 +8,7 @@ import {
   type Partition,
   type ReplicaFetcher,
 } from '@streambus/replication';
-import { defer, silentLogger } from '@streambus/runtime';
+import { silentLogger } from '@streambus/runtime';
 import { createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { receivedRequest, receivedResponse } from './cluster/wire.ts';
@@ -152,7 +152,7 @@ describe('a record stream', () => {
     const bench = await createBench();
     const { clock, leader, follower } = bench;
     await clock.until(leader.whenAcknowledged(send(leader, ['a'])));
-    const stalled = defer<void>();
+    const stalled = Promise.withResolvers<void>();
     bench.journal = stalled.promise;
     const endOffset = send(leader, ['b']);
     await clock.advance(200);
@@ -165,7 +165,7 @@ describe('a record stream', () => {
   it('sends the next records while the last ones are on their way to the disk, and counts none before they are there', async () => {
     const bench = await createBench();
     const { clock, leader, follower } = bench;
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     bench.disk = disk.promise;
     const first = leader.whenAcknowledged(send(leader, ['a']));
     await clock.advance(10);
@@ -181,7 +181,7 @@ describe('a record stream', () => {
   it('has a window: a follower with a stuck disk gets no more, and the rest as soon as it continues', async () => {
     const bench = await createBench({ maxStreamedBytes: 1000 });
     const { clock, leader, follower } = bench;
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     bench.disk = disk.promise;
     const bytes = await streamedWhileAppending(bench);
     expect(bytes).toBeGreaterThan(1000);
@@ -200,7 +200,7 @@ describe('a record stream', () => {
     server.forget(2);
     await clock.until(leader.whenAcknowledged(send(leader, ['a'])));
     await clock.advance(1000);
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     bench.disk = disk.promise;
     expect(await streamedWhileAppending(bench)).toBeLessThan(2000);
     bench.disk = undefined;
@@ -256,7 +256,7 @@ it('a follower reports streamed records as safe only once they are synced', asyn
   const { clock, leader, follower } = bench;
   send(leader, ['synced']);
   await clock.advance(10);
-  const synced = defer<void>();
+  const synced = Promise.withResolvers<void>();
   bench.syncs = synced.promise;
   send(leader, ['written']);
   await clock.advance(500);

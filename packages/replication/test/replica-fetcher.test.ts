@@ -8,7 +8,7 @@ import {
   type ReplicaFetcher,
   type ReplicaFetcherOptions,
 } from '@streambus/replication';
-import { defer, silentLogger } from '@streambus/runtime';
+import { silentLogger } from '@streambus/runtime';
 import { createManualClock, type ManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 
@@ -316,7 +316,7 @@ describe('a replica fetcher', () => {
 
   it('does not wait for the disk of partitions that catch up: producers wait for the others', async () => {
     const { clock, fetcher, bytesOf, highWatermarkOf } = createBench();
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     const moved = Array.from({ length: 10 }, (_, index) => fakePartition(1 + index));
     for (const partition of moved) {
       partition.disk = disk.promise;

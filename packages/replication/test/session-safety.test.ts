@@ -1,7 +1,6 @@
 import { getEventListeners } from 'node:events';
 import { errorCodes, type FetchRequestInput } from '@streambus/kafka';
 import { createFollowerServer, type FollowerServerOptions } from '@streambus/replication';
-import { defer } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { receivedRequest, receivedResponse } from './cluster/wire.ts';
@@ -152,7 +151,7 @@ describe('a fetch session', () => {
 
   it('stops waiting for a high watermark that is wanted at once, also if it rises during a read', async () => {
     const { first, clock, ask, now, askNow } = setUp({ tellsHighWatermarkAtOnce: true });
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     Object.assign(first, { disk: disk.promise, logEndOffset: 2 });
     const read = ask({ 0: 0 });
     await clock.settle();
@@ -167,7 +166,7 @@ describe('a fetch session', () => {
 
   it('keeps a high watermark that rises during a read for the next response, and leaves no listener behind', async () => {
     const { first, clock, controller, ask, now } = setUp();
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     Object.assign(first, { disk: disk.promise, logEndOffset: 1 });
     const read = ask({ 0: 0 });
     await clock.settle();
@@ -181,7 +180,7 @@ describe('a fetch session', () => {
   it('does not miss records that arrive during an empty read', async () => {
     const { first, clock, ask, now, askNow } = setUp();
     await askNow({ 0: 0 });
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     first.disk = disk.promise;
     const response = ask({ 0: 0 }, waiting);
     await clock.settle();
@@ -210,7 +209,7 @@ describe('a fetch session', () => {
 describe('a background read for a follower that catches up', () => {
   async function reading() {
     const bench = setUp();
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     await bench.askNow({ 0: 0 });
     Object.assign(bench.first, { disk: disk.promise, logEndOffset: 2, isFollowerInSync: false });
     expect(await bench.askNow({ 0: 0, 1: 0 }, { maxBytes: 1000 })).toEqual(['1: 0 bytes, 0..0']);
@@ -250,7 +249,7 @@ describe('a background read for a follower that catches up', () => {
 
   it('fails the request if it fails, and the other partitions are read again', async () => {
     const { partitions, second, clock, ask, askNow } = setUp();
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     for (const partition of partitions) Object.assign(partition, { isFollowerInSync: false, logEndOffset: 1 });
     second.disk = disk.promise;
     const response = ask({ 0: 0, 1: 0 }, { maxBytes: 1000 });

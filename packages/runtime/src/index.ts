@@ -18,7 +18,7 @@ export {
 } from './arguments/define-options.ts';
 export { directoryOf } from './arguments/directory-option.ts';
 export { omitNulls } from './arguments/omit-nulls.ts';
-export { is, type Rule, showValue } from './arguments/rules.ts';
+export { conforms, is, type Rule, reworded, showValue } from './arguments/rules.ts';
 export { assert, assertNever, assertSafeCount, InvariantError, requireBytes } from './base/assert.ts';
 export type { Brand } from './base/brand.ts';
 export { type Outcome, StreamBusError, type StreamBusErrorOptions, toError } from './base/errors.ts';
@@ -109,6 +109,7 @@ export { Backoff, type BackoffBounds, backoffMs } from './tools/backoff.ts';
 export { ByteRate } from './tools/byte-rate.ts';
 export { Closers } from './tools/closers.ts';
 export { createConnectionPair } from './tools/connection-pair.ts';
+export { onAbort, withDeadline } from './tools/deadline.ts';
 export { formatExactly, mayBeRounded, parseExactly, rawJson } from './tools/exact-json.ts';
 export { assertJsonValue } from './tools/json-value.ts';
 export { createLimiter, type Limiter } from './tools/limiter.ts';
@@ -117,6 +118,7 @@ export { countedPartitions, nameSome, partitionKey } from './tools/names.ts';
 export { type ConnectionObserver, observeConnection } from './tools/observe-connection.ts';
 export { PacedCalls } from './tools/paced-calls.ts';
 export { copyMemory, returnMemory, takeMemory } from './tools/reused-memory.ts';
+export { Semaphore } from './tools/semaphore.ts';
 export { SerialQueue } from './tools/serial-queue.ts';
 export {
   emptySortedMap,

@@ -1,5 +1,5 @@
 import { type Api, apis, encodeRequest, type RequestInputOf } from '@streambus/kafka';
-import { type Deferred, defer, silentLogger } from '@streambus/runtime';
+import { type Deferred, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryNetwork, type ManualClock } from '@streambus/runtime/testing';
 import { anonymous } from '@streambus/security';
 import { describe, expect, it } from 'vitest';
@@ -57,7 +57,7 @@ async function makeBench(
       api,
       pipelined,
       handle(request: object) {
-        const response = defer<object | undefined>();
+        const response = Promise.withResolvers<object | undefined>();
         calls.push({ name: api.name, request, response });
         return response.promise;
       },
@@ -367,7 +367,7 @@ describe('connections', () => {
 
 describe('onSent', () => {
   it('tells a handler when its response has left, not when it is ready', async () => {
-    const responses = [defer<{ errorCode: number }>(), defer<{ errorCode: number }>()];
+    const responses = [Promise.withResolvers<{ errorCode: number }>(), Promise.withResolvers<{ errorCode: number }>()];
     const told: number[] = [];
     let begun = 0;
     const leaving = {

@@ -1,5 +1,5 @@
 import { apis, createProtocolClient } from '@streambus/kafka';
-import { type Connection, type Deferred, defer } from '@streambus/runtime';
+import type { Connection, Deferred } from '@streambus/runtime';
 import {
   createManualClock,
   createMemoryNetwork,
@@ -40,7 +40,7 @@ async function startServer(): Promise<Bench> {
     { network, clock, logger, metrics, onFatal: (error) => expect.unreachable(error.message) },
   );
   const secure = (raw: Connection): Promise<IdentifiedConnection> => {
-    const result = defer<IdentifiedConnection>();
+    const result = Promise.withResolvers<IdentifiedConnection>();
     handshakes.push({ raw, result });
     return result.promise;
   };

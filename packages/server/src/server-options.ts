@@ -1,4 +1,5 @@
 import {
+  conforms,
   defineOptions,
   is,
   isJsonObject,
@@ -50,11 +51,11 @@ export const defaultServerOptions: KafkaServerOptions = {
 const isLoginService: Rule = [
   (value) =>
     isJsonObject(value) &&
-    is.arrayOf(is.string)[0](value['mechanisms']) &&
-    is.number()[0](value['failureDelayMs']) &&
-    is.optional(is.number())[0](value['maxSessionMs']) &&
-    is.optional(is.function)[0](value['isStale']) &&
-    is.optional(is.function)[0](value['onRevoked']) &&
+    conforms(value['mechanisms'], is.arrayOf(is.string)) &&
+    conforms(value['failureDelayMs'], is.number()) &&
+    conforms(value['maxSessionMs'], is.optional(is.number())) &&
+    conforms(value['isStale'], is.optional(is.function)) &&
+    conforms(value['onRevoked'], is.optional(is.function)) &&
     typeof value['start'] === 'function',
   'a LoginService with mechanisms, failureDelayMs, start and optionally maxSessionMs, isStale and onRevoked',
 ];

@@ -1,4 +1,4 @@
-import { assert, defer, reportIfProgrammingError, type SocketAddress } from '@streambus/runtime';
+import { assert, reportIfProgrammingError, type SocketAddress } from '@streambus/runtime';
 import {
   type BrokerConfig,
   type BrokerPorts,
@@ -19,7 +19,7 @@ export class Broker implements RunningBroker {
   readonly #foundation: Foundation;
   readonly #observer: BrokerObserver;
   readonly #stopping = new AbortController();
-  readonly #failed = defer<Error>();
+  readonly #failed = Promise.withResolvers<Error>();
   /** The result of {@link start}. */
   #started: Listeners | undefined;
   #closed: Promise<void> | undefined;

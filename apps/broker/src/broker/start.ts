@@ -1,6 +1,6 @@
 import { BrokerError } from '@streambus/broker-api';
 import { createThreadedRecordProcessor, type RecordProcessor } from '@streambus/kafka';
-import { type Clock, type Disk, defer, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
+import { type Clock, type Disk, onAbort, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
 import { createNodeDisk, createNodeNetwork, createNodeTlsServer, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import type { BrokerConfig, RunBrokerOptions } from '@streambus/settings';
 import { Broker, type RunningBroker } from './broker.ts';
@@ -58,19 +58,17 @@ export async function runBroker(config: BrokerConfig, dependencies: BrokerDepend
 /** Starts a broker, unless the signal is aborted. */
 async function startUnless(signal: AbortSignal, broker: Broker, clock: Clock): Promise<void> {
   let timer: Timer | undefined;
-  const late = defer<void>();
-  const onAbort = (): void => {
+  const late = Promise.withResolvers<void>();
+  const stopListening = onAbort(signal, () => {
     broker.abortStart();
     timer = clock.setTimer(abortWithinMs, () => late.resolve());
-  };
-  signal.addEventListener('abort', onAbort, { once: true });
-  if (signal.aborted) onAbort();
+  });
   try {
     await Promise.race([broker.start(), late.promise]);
   } catch (thrown) {
     if (!signal.aborted) throw thrown;
   } finally {
-    signal.removeEventListener('abort', onAbort);
+    stopListening();
     timer?.cancel();
   }
   if (signal.aborted) throw new BrokerError('BROKER_STOPPING', 'the broker was shut down during startup');

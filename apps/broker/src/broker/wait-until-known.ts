@@ -1,6 +1,6 @@
 import type { ClusterCalls } from '@streambus/console/in-process';
 import { idForOutside, type MetadataStore } from '@streambus/metadata';
-import { type Clock, delay, fallbackTo } from '@streambus/runtime';
+import { type Clock, delay, fallbackTo, withDeadline } from '@streambus/runtime';
 
 export interface WaitUntilKnownDependencies {
   readonly nodeId: number;
@@ -31,10 +31,7 @@ export async function waitUntilKnown(
   { nodeId, store, calls, clock }: WaitUntilKnownDependencies,
   stopping: AbortSignal,
 ): Promise<void> {
-  const late = new AbortController();
-  const timer = clock.setTimer(knownWithinMs, () => late.abort());
-  const signal = AbortSignal.any([stopping, late.signal]);
-  const waitFor = async (brokerId: number): Promise<void> => {
+  const waitFor = async (brokerId: number, signal: AbortSignal): Promise<void> => {
     while (!signal.aborted) {
       const brokers = await calls.brokersSeenBy(brokerId, signal);
       if (brokers.some((broker) => broker.nodeId === idForOutside(nodeId))) return;
@@ -44,6 +41,7 @@ export async function waitUntilKnown(
   const others = [...store.state.brokers.values()].filter(
     ({ brokerId, status }) => brokerId !== nodeId && status === 'active',
   );
-  await Promise.allSettled(others.map(({ brokerId }) => waitFor(brokerId)));
-  timer.cancel();
+  const waitForAll = (signal: AbortSignal) =>
+    Promise.allSettled(others.map(({ brokerId }) => waitFor(brokerId, signal)));
+  await withDeadline(waitForAll, { clock, timeoutMs: knownWithinMs, signal: stopping });
 }

@@ -1,6 +1,6 @@
 import { CliError, exitCodes } from '@streambus/cli';
 import { serve } from '@streambus/local-commands/serve';
-import { assert, defer, toError } from '@streambus/runtime';
+import { assert, toError } from '@streambus/runtime';
 import { memoryLimitBytes, nodeClock } from '@streambus/runtime/node';
 import { assignmentsLayer, environmentLayer, resolveConfig } from '@streambus/settings';
 import { LocalAgent } from '@streambus/test-kit/agent';
@@ -14,7 +14,7 @@ import { processContext, runProcess } from './process-context.ts';
  */
 async function run(): Promise<number> {
   assert(process.send !== undefined, 'a test has started this process');
-  const begun = defer<void>();
+  const begun = Promise.withResolvers<void>();
   const call = connectProcess(process as ProcessChannel, {
     begin: begun.resolve,
     addFault: (rule: Parameters<LocalAgent['addFault']>[0]) => agent.addFault(rule),

@@ -2,7 +2,6 @@ import {
   type Clock,
   type Connection,
   type Deferred,
-  defer,
   type Listener,
   type Logger,
   type MetricFamily,
@@ -11,6 +10,7 @@ import {
   type SocketAddress,
   type Timer,
   toError,
+  withDeadline,
 } from '@streambus/runtime';
 import { createNodeNetwork } from '@streambus/runtime/node';
 import type { AdminAuthenticator } from './basic-auth.ts';
@@ -94,7 +94,7 @@ class LazyAdminServer implements AdminServer {
   readonly #listen: SocketAddress;
   readonly #dependencies: HttpListenerDependencies;
   readonly #connections = new Set<Connection>();
-  readonly #opened: Deferred<void> = defer();
+  readonly #opened: Deferred<void> = Promise.withResolvers();
   #listener: Listener | undefined;
   #opening: Timer | undefined;
   #http: Promise<HttpServer> | undefined;
@@ -172,10 +172,7 @@ class LazyAdminServer implements AdminServer {
   async #close(): Promise<void> {
     this.#opening?.cancel();
     await this.#listener?.close();
-    const deadline = defer<void>();
-    const timer = this.#dependencies.clock.setTimer(closeWithinMs, () => deadline.resolve());
-    await Promise.race([this.#loaded?.idle(), deadline.promise]);
-    timer.cancel();
+    await withDeadline(this.#loaded?.idle(), { clock: this.#dependencies.clock, timeoutMs: closeWithinMs });
     for (const connection of this.#connections) connection.destroy();
   }
 }

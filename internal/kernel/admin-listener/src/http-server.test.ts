@@ -1,4 +1,4 @@
-import { createConnectionPair, defer } from '@streambus/runtime';
+import { createConnectionPair } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { Hono } from 'hono';
 import { expect, it } from 'vitest';
@@ -7,8 +7,8 @@ import { type AdminEnvironment, createHttpServer } from './http-server.ts';
 
 it('a response may take longer than a client may be silent', async () => {
   const clock = createManualClock();
-  const begun = defer<void>();
-  const work = defer<void>();
+  const begun = Promise.withResolvers<void>();
+  const work = Promise.withResolvers<void>();
   const app = new Hono<AdminEnvironment>().get('/slow', async (context) => {
     begun.resolve();
     await work.promise;

@@ -1,7 +1,7 @@
 import { silentLogger } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
-import { every, withTimeout } from './tasks.ts';
+import { every } from './tasks.ts';
 
 it('repeats a task after a failure, never overlaps runs, and ends during a run', async () => {
   const clock = createManualClock();
@@ -24,17 +24,4 @@ it('repeats a task after a failure, never overlaps runs, and ends during a run',
   runs[1]?.resolve();
   await clock.advance(1000);
   expect(runs).toHaveLength(2);
-});
-
-it('aborts a request at its timeout, and not after it has ended', async () => {
-  const clock = createManualClock();
-  const signal = await withTimeout(clock, { timeoutMs: 50 }, async (given) => given);
-  const waiting = withTimeout(
-    clock,
-    { timeoutMs: 50 },
-    (given) => new Promise((resolve) => given.addEventListener('abort', () => resolve(given.reason))),
-  );
-  await clock.advance(50);
-  expect(await waiting).toMatchObject({ message: 'there was no response within 50 ms' });
-  expect(signal.aborted).toBe(false);
 });

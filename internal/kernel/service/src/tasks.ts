@@ -64,20 +64,3 @@ export function every(
     timer.cancel();
   };
 }
-
-/** Runs a request with a signal that is aborted after `timeoutMs`, or together with `signal`. */
-export async function withTimeout<Result>(
-  clock: Clock,
-  { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal?: AbortSignal },
-  request: (signal: AbortSignal) => Promise<Result>,
-): Promise<Result> {
-  const timeout = new AbortController();
-  const timer = clock.setTimer(timeoutMs, () =>
-    timeout.abort(new Error(`there was no response within ${timeoutMs} ms`)),
-  );
-  try {
-    return await request(signal === undefined ? timeout.signal : AbortSignal.any([signal, timeout.signal]));
-  } finally {
-    timer.cancel();
-  }
-}

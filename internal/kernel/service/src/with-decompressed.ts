@@ -1,5 +1,4 @@
 import type { RecordProcessor } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 
 /**
  * Calls `use` with the decompressed records of a batch. If they are large, other large batches wait until it has
@@ -10,7 +9,7 @@ export async function withDecompressed<Result>(
   batch: Uint8Array,
   use: (section: Uint8Array) => Promise<Result>,
 ): Promise<Result> {
-  const released = defer<void>();
+  const released = Promise.withResolvers<void>();
   try {
     return await use(await processor.decompress(batch, released.promise));
   } finally {

@@ -1,7 +1,6 @@
 import type { describeLoad } from '@streambus/broker-api';
 import type { ResponseOf } from '@streambus/kafka';
-import { type Clock, mapLimited, partitionKey, reportIfProgrammingError } from '@streambus/runtime';
-import { withTimeout } from '@streambus/service/tasks';
+import { type Clock, mapLimited, partitionKey, reportIfProgrammingError, withDeadline } from '@streambus/runtime';
 import type { LoadReport } from './balance-view.ts';
 
 /** Requests the load of a broker, which may be this one. */
@@ -60,7 +59,8 @@ export class LoadReports {
     endsMeasurement: boolean,
   ): Promise<ResponseOf<typeof describeLoad> | undefined> {
     try {
-      return await withTimeout(this.#clock, { timeoutMs }, (signal) => this.#requestLoad(id, endsMeasurement, signal));
+      const ask = (signal: AbortSignal) => this.#requestLoad(id, endsMeasurement, signal);
+      return await withDeadline(ask, { clock: this.#clock, timeoutMs });
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       return undefined;

@@ -11,12 +11,12 @@ import type { CheckedBatch, Partition, RefusedBatch } from '@streambus/replicati
 import {
   Backoff,
   type Clock,
-  defer,
   delay,
   fallbackTo,
   type Logger,
   type Random,
   SerialQueue,
+  withDeadline,
 } from '@streambus/runtime';
 import type { BudgetRefusal, TopicState } from '@streambus/service';
 import { ClusterClock } from './clock/cluster-clock.ts';
@@ -388,11 +388,8 @@ export class DelayService {
 
 /** Whether the queue of a partition accepts records, or will within a few seconds. */
 async function isReadySoon({ ready }: { readonly ready: Promise<unknown> }, clock: Clock): Promise<boolean> {
-  const late = defer<boolean>();
-  const timer = clock.setTimer(forwardTimeoutMs, () => late.resolve(false));
-  const isReady = await Promise.race([late.promise, ready.then(() => true, fallbackTo(false))]);
-  timer.cancel();
-  return isReady;
+  const isReady = ready.then(() => true, fallbackTo(false));
+  return (await withDeadline(isReady, { clock, timeoutMs: forwardTimeoutMs })) ?? false;
 }
 
 /** Producers retry the batch after this error. */

@@ -1,9 +1,8 @@
 import { callPeer, describeBudgets } from '@streambus/broker-api';
 import { parseClient } from '@streambus/cluster';
 import { delaysTopicName } from '@streambus/kafka';
-import { fallbackTo } from '@streambus/runtime';
+import { fallbackTo, withDeadline } from '@streambus/runtime';
 import type { ServiceContext } from '@streambus/service';
-import { withTimeout } from '@streambus/service/tasks';
 import { DelayService } from './delay-service.ts';
 
 /** How long a refusal waits for the name of the largest user. */
@@ -69,8 +68,8 @@ async function findLargestIdUser(context: ServiceContext, queue: number): Promis
       .allBudgets()
       .find((budget) => budget.name === name)
       ?.largestUser()?.name;
-  const response = await withTimeout(clock, { timeoutMs: namingTimeoutMs, signal: stopping }, (signal) =>
-    callPeer(peers, leader, { api: describeBudgets, version: 0 }, { name }, signal),
-  ).catch(fallbackTo(undefined));
+  const ask = (signal: AbortSignal) => callPeer(peers, leader, { api: describeBudgets, version: 0 }, { name }, signal);
+  const deadline = { clock, timeoutMs: namingTimeoutMs, signal: stopping };
+  const response = await withDeadline(ask, deadline).catch(fallbackTo(undefined));
   return response?.budgets[0]?.largestUser ?? undefined;
 }

@@ -16,7 +16,7 @@ import {
   type Topic,
 } from '@streambus/metadata';
 import type { CheckedBatch, Partition, RefusedBatch } from '@streambus/replication';
-import { defer, fallbackTo } from '@streambus/runtime';
+import { fallbackTo, withDeadline } from '@streambus/runtime';
 import { findLargestUser, type ServiceContext, withDecompressed } from '@streambus/service';
 import { every } from '@streambus/service/tasks';
 import { checkCapacity, checkJobs, hasCapacity, maxJobBytesOf } from './check-jobs.ts';
@@ -401,12 +401,13 @@ export class QueueService {
     return [...this.#queues.values()].every((queue) => queue.hasCaughtUp(timeMs));
   }
 
-  async #within<Result>(timeoutMs: number, queue: Queue, work: Promise<Result>): Promise<Result | ErrorName> {
-    const late = defer<ErrorName>();
-    const timer = this.#context.clock.setTimer(timeoutMs, () => late.resolve('REQUEST_TIMED_OUT'));
-    const result = await Promise.race([work.catch((thrown: unknown) => queue.errorOf(thrown)), late.promise]);
-    timer.cancel();
-    return result;
+  async #within<Result extends object | string>(
+    timeoutMs: number,
+    queue: Queue,
+    work: Promise<Result>,
+  ): Promise<Result | ErrorName> {
+    const result = work.catch((thrown: unknown) => queue.errorOf(thrown));
+    return (await withDeadline(result, { clock: this.#context.clock, timeoutMs })) ?? 'REQUEST_TIMED_OUT';
   }
 }
 

@@ -1,5 +1,4 @@
 import { encodeRecordBatch } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { writeFrame } from '@streambus/schemas';
 import { expect, it, onTestFinished } from 'vitest';
@@ -11,7 +10,7 @@ import { startTestRegistry, toRequest } from './test-registry.ts';
 async function startLagging(known = 'other', schema = 'int') {
   const leader = await startTestRegistry();
   await leader.register(known, schema);
-  const asked = defer<void>();
+  const asked = Promise.withResolvers<void>();
   const log = leader.log.follower();
   const { read, endOffset } = log;
   log.read = async function* (signal) {
@@ -93,7 +92,7 @@ it.each([
   ['/mode', { mode: 'READONLY' }],
 ])('does not confirm DELETE %s as a new leader that has yet to read the setting', async (path, setting) => {
   const leader = await startTestRegistry();
-  const isReadable = defer<void>();
+  const isReadable = Promise.withResolvers<void>();
   const log = leader.log.follower();
   const { read, endOffset } = log;
   log.read = async function* (signal) {
@@ -118,7 +117,7 @@ it.each([
 it('does not confirm a registration as a new leader that has yet to read the deletion of that version', async () => {
   const leader = await startTestRegistry();
   await leader.register('orders-value', 'int');
-  const isReadable = defer<void>();
+  const isReadable = Promise.withResolvers<void>();
   const log = leader.log.follower();
   const { read, endOffset } = log;
   log.read = async function* (signal) {

@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createMemorySchemaLog } from '../src/index.ts';
@@ -28,7 +27,7 @@ describe('the texts that requests hold', () => {
     const now = vi.spyOn(nodeClock, 'monotonicMs').mockReturnValue(nodeClock.monotonicMs());
     onTestFinished(() => now.mockRestore());
     const { registry } = await startTestRegistry({ log, maxHeldCharacters: 250_000 });
-    const written = defer<void>();
+    const written = Promise.withResolvers<void>();
     // A forwarded request does not wait for room.
     const get = async (client: string, path: string, isForwarded = true) => {
       const delivery = { client, ended: written.promise, abort: () => {} };

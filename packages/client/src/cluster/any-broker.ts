@@ -1,5 +1,5 @@
 import { type Api, apis, type MetadataResponse, type ResponseOf } from '@streambus/kafka';
-import { defer, delay, fallbackTo, formatAddress, type SocketAddress, type Timer } from '@streambus/runtime';
+import { delay, fallbackTo, formatAddress, type SocketAddress, type Timer } from '@streambus/runtime';
 import type { BrokerConnection, CallLimits, RequestFor } from '../connection/broker-connection.ts';
 import type { ClientPorts } from '../connection/ports.ts';
 import { isUnconfirmed } from '../connection/watched-connection.ts';
@@ -66,7 +66,7 @@ export class AnyBroker {
    */
   async call<A extends Api>(api: A, request: RequestFor<A>, limits: CallLimits = {}): Promise<ResponseOf<A>> {
     const { clock } = this.#dependencies.ports;
-    const { promise, resolve, reject } = defer<ResponseOf<A>>();
+    const { promise, resolve, reject } = Promise.withResolvers<ResponseOf<A>>();
     const asked: string[] = [];
     const timers: Timer[] = [];
     let isOver = false;

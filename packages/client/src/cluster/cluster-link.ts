@@ -1,11 +1,11 @@
 import { type Api, apis, errorCodes, type ResponseOf } from '@streambus/kafka';
-import { formatAddress, type SocketAddress } from '@streambus/runtime';
+import { formatAddress, type SocketAddress, withDeadline } from '@streambus/runtime';
 import type { BrokerConnection, CallLimits, RequestFor } from '../connection/broker-connection.ts';
 import type { ClientPorts } from '../connection/ports.ts';
 import type { IsMoved } from '../connection/watched-connection.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { protocolError } from '../support/errors/protocol-error.ts';
-import { withinDeadline } from '../support/options/callbacks.ts';
+import { createCallbackController } from '../support/options/callbacks.ts';
 import type { ClientSettings } from '../support/options/connect-options.ts';
 import { Telemetry } from '../support/telemetry/telemetry.ts';
 import { AnyBroker } from './any-broker.ts';
@@ -75,7 +75,7 @@ export class ClusterLink {
   topicCreator: TopicCreator | undefined;
   /** Whether `timeoutMs` also ends a running attempt. In kafkajs, only the request timeout does. */
   endsAttempts = true;
-  readonly #closed = new AbortController();
+  readonly #closed = createCallbackController();
   readonly #anyBroker: AnyBroker;
   readonly #connections: Connections;
   readonly #coordinators = new Coordinators((request) => this.callAnyBroker(apis.findCoordinator, request));
@@ -269,7 +269,7 @@ export class ClusterLink {
     const timeoutMs = Number.isFinite(overallMs) ? overallMs : requestTimeoutMs;
     const timeoutError = (): ClientError =>
       new ClientError('CLIENT_TIMEOUT', `${name} has not finished within ${timeoutMs} ms`, { retriable: true });
-    return withinDeadline(result, { clock: this.ports.clock, timeoutMs, timeoutError, signal: this.#closed.signal });
+    return withDeadline(result, { clock: this.ports.clock, timeoutMs, timeoutError, signal: this.#closed.signal });
   }
 
   /**

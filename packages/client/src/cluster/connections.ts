@@ -1,11 +1,10 @@
-import { formatAddress, type SocketAddress } from '@streambus/runtime';
+import { formatAddress, onAbort, type SocketAddress } from '@streambus/runtime';
 import { BrokerConnection, type WatchedCallLimits } from '../connection/broker-connection.ts';
 import { ConnectionError } from '../connection/connection-error.ts';
 import type { ClientPorts } from '../connection/ports.ts';
 import type { ConnectionWatcher, IsMoved, WatchedConnection } from '../connection/watched-connection.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import type { ClientSettings } from '../support/options/connect-options.ts';
-import { onAbort } from '../support/options/on-abort.ts';
 import { ConnectionAttempt } from './connection-attempt.ts';
 
 /**

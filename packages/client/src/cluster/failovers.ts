@@ -1,5 +1,4 @@
-import { type Clock, delay } from '@streambus/runtime';
-import { onAbort } from '../support/options/on-abort.ts';
+import { type Clock, delay, onAbort } from '@streambus/runtime';
 
 /** Announces that a leader has changed or a broker has left, so that no backoff outlasts its reason. */
 export class Failovers {

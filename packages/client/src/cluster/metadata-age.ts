@@ -1,4 +1,4 @@
-import { delay, reportIfProgrammingError } from '@streambus/runtime';
+import { reportIfProgrammingError, withDeadline } from '@streambus/runtime';
 import type { ClientPorts } from '../connection/ports.ts';
 import { type ClientSettings, defaultMetadataMaxAgeMs } from '../support/options/connect-options.ts';
 
@@ -66,9 +66,7 @@ export class MetadataAge {
     if (!this.isExpired()) return;
     const { clock } = this.#ports;
     if (this.#renewal === undefined) {
-      const ended = new AbortController();
-      this.#renewal = Promise.race([this.tryRefresh(), delay(clock, this.#waitMs, ended.signal)]).finally(() => {
-        ended.abort();
+      this.#renewal = withDeadline(this.tryRefresh(), { clock, timeoutMs: this.#waitMs }).finally(() => {
         this.#awaitedAtMs = clock.monotonicMs();
         this.#renewal = undefined;
       });

@@ -1,8 +1,7 @@
 import { apis } from '@streambus/kafka';
-import { defineOptions, is } from '@streambus/runtime';
+import { defineOptions, is, withDeadline } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { ClientError, invalid } from '../support/errors/client-error.ts';
-import { withinDeadline } from '../support/options/callbacks.ts';
 import { milliseconds, optional } from '../support/options/schemas.ts';
 import type { ClusterLink } from './cluster-link.ts';
 
@@ -34,7 +33,7 @@ export async function ping(link: ClusterLink, options: PingOptions = {}): Promis
   };
   const attempt = (): Promise<unknown> => link.callAnyBroker(apis.metadata, { topics: [] });
   const responded = link.retry('reach the cluster', attempt, { timeoutMs, signal: ended.signal, onRetry });
-  await withinDeadline(responded, { clock: link.ports.clock, timeoutMs, timeoutError, signal }).finally(() =>
+  await withDeadline(responded, { clock: link.ports.clock, timeoutMs, timeoutError, signal }).finally(() =>
     ended.abort(),
   );
 }

@@ -1,8 +1,7 @@
-import { backoffMs } from '@streambus/runtime';
+import { backoffMs, withDeadline } from '@streambus/runtime';
 import type { ClientPorts } from '../connection/ports.ts';
 import { ClientError, copyError, withAdvice } from '../support/errors/client-error.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
-import { withinDeadline } from '../support/options/callbacks.ts';
 import type { BrokerWatch } from './broker-watch.ts';
 import type { Failovers } from './failovers.ts';
 import { Outage } from './outage.ts';
@@ -66,7 +65,7 @@ export async function retryUntilDeadline<T>(
   };
   const limited = (result: Promise<T>): Promise<T> => {
     const leftMs = Math.max(0, beganMs + limitMs - clock.monotonicMs());
-    return leftMs > maxTimerMs ? result : withinDeadline(result, { clock, timeoutMs: leftMs, timeoutError });
+    return leftMs > maxTimerMs ? result : withDeadline(result, { clock, timeoutMs: leftMs, timeoutError });
   };
   const deadlineError = (error: ClientError): ClientError => {
     const message = `cannot ${what} within ${timeoutMs()} ms: ${error.message}`;

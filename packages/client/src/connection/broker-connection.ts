@@ -1,6 +1,7 @@
 import {
   type Api,
   apis,
+  // biome-ignore lint/style/noRestrictedImports: this is the client itself.
   createProtocolClient,
   errorCodes,
   KafkaError,
@@ -12,6 +13,7 @@ import {
   type Connection,
   formatAddress,
   observeConnection,
+  onAbort,
   reportIfProgrammingError,
   rethrowProgrammingError,
   type SocketAddress,
@@ -19,7 +21,6 @@ import {
 } from '@streambus/runtime';
 import { ClientError } from '../support/errors/client-error.ts';
 import type { ClientSettings } from '../support/options/connect-options.ts';
-import { onAbort } from '../support/options/on-abort.ts';
 import {
   type ConnectionEvent,
   connectionChannel,

@@ -1,9 +1,8 @@
-import { type Logger, silentLogger } from '@streambus/runtime';
+import { type Logger, onAbort, silentLogger } from '@streambus/runtime';
 import { createNodeNetwork, nodeClock, nodeRandom, processName } from '@streambus/runtime/node';
 import { ClientError } from '../support/errors/client-error.ts';
 import { guardLogger } from '../support/options/callbacks.ts';
 import type { TlsOptions } from '../support/options/connect-options.ts';
-import { onAbort } from '../support/options/on-abort.ts';
 import type { ClientPorts } from './ports.ts';
 
 /**

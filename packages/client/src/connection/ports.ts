@@ -1,5 +1,13 @@
-import type { Clock, Connection, Logger, Random, SocketAddress } from '@streambus/runtime';
-import { is, type Rule } from '@streambus/runtime';
+import {
+  type Clock,
+  type Connection,
+  is,
+  type Logger,
+  type Random,
+  type Rule,
+  reworded,
+  type SocketAddress,
+} from '@streambus/runtime';
 import type { Signal } from '../support/options/node-types.ts';
 
 /** Fields of a Produce response that a `SentRecord` does not have. */
@@ -36,4 +44,4 @@ export interface ClientPorts {
   observeRequests?(address: string): RequestObserver;
 }
 
-export const portsRule: Rule = [is.withMethods('', 'dial')[0], 'an object with clock, random, logger and dial'];
+export const portsRule: Rule = reworded(is.withMethods('', 'dial'), 'an object with clock, random, logger and dial');

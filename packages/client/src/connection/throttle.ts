@@ -1,11 +1,11 @@
-import type { Clock, Timer } from '@streambus/runtime';
+import type { Clock, Deferred, Timer } from '@streambus/runtime';
 
 /** Delays the requests of a connection for the `throttleTimeMs` that its broker has returned (KIP-219). */
 export class Throttle {
   readonly #clock: Clock;
   #untilMs = Number.NEGATIVE_INFINITY;
   /** All waiting requests share one promise, so that they resume in order. */
-  #waiting: PromiseWithResolvers<void> | undefined;
+  #waiting: Deferred<void> | undefined;
   #timer: Timer | undefined;
 
   constructor(clock: Clock) {

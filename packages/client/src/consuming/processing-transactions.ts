@@ -1,4 +1,4 @@
-import { nextTurn } from '@streambus/runtime';
+import { nextTurn, onAbort } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
 import { GroupConsumer } from '../consumer/group/group-consumer.ts';
@@ -14,7 +14,6 @@ import type { RawValue, Topic } from '../records/topics/topic.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { awaitEach } from '../support/options/callbacks.ts';
 import { checkHandler } from '../support/options/check-handler.ts';
-import { onAbort } from '../support/options/on-abort.ts';
 import { readProcessOptions } from './consumer-options.ts';
 
 /** A transaction that can also read. */

@@ -1,4 +1,4 @@
-import { is, upgradeNotice } from '@streambus/runtime';
+import { is, onAbort, upgradeNotice } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { ConsumerProblem } from '../cluster/outage.ts';
 import type { PartitionSelector } from '../consumer/group/core/paused-partitions.ts';
@@ -9,7 +9,6 @@ import { isCalledByWork } from '../support/closing/current-work.ts';
 import { type CloseOptions, Deadline } from '../support/closing/deadline.ts';
 import { invalid } from '../support/errors/client-error.ts';
 import type { AlwaysPresent, LenientPromise, Passed } from '../support/lenient-types.ts';
-import { onAbort } from '../support/options/on-abort.ts';
 import { check } from '../support/options/schemas.ts';
 import { warn } from '../support/options/warn.ts';
 import type { Runner } from './runner.ts';

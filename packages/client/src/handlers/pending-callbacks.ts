@@ -1,4 +1,4 @@
-import { type Clock, callSafely, type Deferred, defer } from '@streambus/runtime';
+import { type Clock, callSafely, type Deferred, withDeadline } from '@streambus/runtime';
 import { callHandler, isCalledByWork } from '../support/closing/current-work.ts';
 import { awaitEach } from '../support/options/callbacks.ts';
 
@@ -11,7 +11,7 @@ export class PendingCallbacks {
 
   /** Calls back now, and reports what the callback throws. @param after - calls back once this is fulfilled, instead */
   call(name: string, callback: () => unknown, after?: Promise<void>): void {
-    const call = defer<void>();
+    const call = Promise.withResolvers<void>();
     this.#calls.add(call);
     const end = (): void => this.#end(call);
     const run = () => callSafely(name, () => callHandler(call, () => awaitEach(callback())));
@@ -26,10 +26,8 @@ export class PendingCallbacks {
   /** Resolves when the current calls have ended, after a few seconds, or when `due` does. */
   async ended(clock: Clock, due: Promise<void>): Promise<void> {
     if (this.#calls.size === 0) return;
-    const late = defer<void>();
-    const timer = clock.setTimer(maxWaitMs, late.resolve);
-    await Promise.race([Promise.all(Array.from(this.#calls, ({ promise }) => promise)), late.promise, due]);
-    timer.cancel();
+    const ended = Promise.all(Array.from(this.#calls, ({ promise }) => promise));
+    await withDeadline(Promise.race([ended, due]), { clock, timeoutMs: maxWaitMs });
   }
 
   #end(call: Deferred<void>): void {

@@ -1,4 +1,4 @@
-import { type LogFields, warnOnce } from '@streambus/runtime';
+import { type LogFields, warnOnce, withDeadline } from '@streambus/runtime';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import type { ConsumerProblem } from '../cluster/outage.ts';
 import type { Attempt } from '../consumer/attempt.ts';
@@ -8,7 +8,7 @@ import { CurrentWork, toInspectable } from '../support/closing/current-work.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { RetryAfter } from '../support/errors/handler-errors.ts';
 import { maxTimerMs } from '../support/max-timer.ts';
-import { awaitEach, isThenable, withinDeadline } from '../support/options/callbacks.ts';
+import { awaitEach, createCallbackController, isThenable } from '../support/options/callbacks.ts';
 import { warnAndLog } from '../support/options/warn.ts';
 import { type SendRecord, sendDeadLetter, toTarget } from './dead-letter.ts';
 import { prepareDeadLetterTopic } from './dead-letter-topic.ts';
@@ -57,7 +57,7 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
   readonly #send: SendRecord;
   readonly #timeoutMs: number;
   readonly #running = new Slots<{ readonly subject: Subject; readonly sinceMs: number }>();
-  readonly #ended = new AbortController();
+  readonly #ended = createCallbackController();
 
   /** @param send - sends dead letters */
   constructor(link: ClusterLink, method: string, options: Options, send: SendRecord) {
@@ -190,7 +190,7 @@ export class Runner<Options extends RunnerOptions = RunnerOptions> {
       return error;
     };
     const { clock } = this.link.ports;
-    return withinDeadline(result, { clock, timeoutMs, timeoutError, signal: this.#ended.signal });
+    return withDeadline(result, { clock, timeoutMs, timeoutError, signal: this.#ended.signal });
   }
 }
 

@@ -1,8 +1,6 @@
-import { defer } from '@streambus/runtime';
-
 /** A promise that knows whether the application waits for it. `await` calls `then` only on a subclass of `Promise`. */
 export class WatchedPromise extends Promise<void> {
-  readonly #awaited = defer<void>();
+  readonly #awaited = Promise.withResolvers<void>();
 
   static override get [Symbol.species](): PromiseConstructor {
     return Promise;

@@ -1,7 +1,6 @@
-import { type Clock, nextTurn, untilAborted } from '@streambus/runtime';
+import { type Clock, nextTurn, onAbort, untilAborted } from '@streambus/runtime';
 import { asUnknown, type ClientError } from '../support/errors/client-error.ts';
 import { isThenable } from '../support/options/callbacks.ts';
-import { onAbort } from '../support/options/on-abort.ts';
 import type { Receipt } from './receipt.ts';
 import { SendWindow } from './send-window.ts';
 

@@ -1,11 +1,11 @@
-import { defineOptions, is, isObject, showValue } from '@streambus/runtime';
+import { defineOptions, is, isObject, onAbort, showValue } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
 import { deliveryHeaders, deliveryOptionOf } from '../records/delivery-options.ts';
 import {
-  checkFields,
   checkForwarded,
+  checkRecordFields,
   copyRecord,
   detachRecord,
   type OutgoingRecord,
@@ -15,7 +15,6 @@ import type { AnyCodec } from '../records/topics/codec.ts';
 import { encodeRecord } from '../records/topics/encode-record.ts';
 import { checkTopicName, copyTopic, type Topic } from '../records/topics/topic.ts';
 import { ClientError, invalid, toClientError } from '../support/errors/client-error.ts';
-import { onAbort } from '../support/options/on-abort.ts';
 import { optional } from '../support/options/schemas.ts';
 import type { Inject } from '../support/telemetry/open-telemetry.ts';
 import type { BatchCodec } from './compress.ts';
@@ -158,7 +157,7 @@ export class TopicSender {
   }
 
   async #sendObserved(topic: AnyTopic, record: AnyRecord, options: SendOptions | undefined): Promise<SentRecord> {
-    checkFields(record);
+    checkRecordFields(record);
     checkForwarded(nameOf(topic), record);
     return await this.#link.telemetry.send(nameOf(topic), record, (traced) => this.#send(topic, traced, options));
   }
@@ -192,7 +191,7 @@ export class TopicSender {
   #add(topic: AnyTopic, given: AnyRecord, receipt: Receipt, wallTimeMs?: number, inject?: Inject): void {
     try {
       if (this.#isClosed) throw closedError();
-      checkFields(given);
+      checkRecordFields(given);
       checkForwarded(nameOf(topic), given);
       const record = inject === undefined ? given : inject(given);
       if (typeof topic === 'string' && deliveryOptionOf(record) === undefined && !this.#preparing.has(topic))

@@ -1,9 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import { is, isObject, type Rule, showValue } from '@streambus/runtime';
+import { conforms, is, isObject, onAbort, type Rule, showValue } from '@streambus/runtime';
 import type { RetryFailedOptions } from '../admin/operations/jobs.ts';
 import { ClientError, invalid } from '../support/errors/client-error.ts';
 import type { ClientSettings } from '../support/options/connect-options.ts';
-import { onAbort } from '../support/options/on-abort.ts';
 import { check } from '../support/options/schemas.ts';
 import { warnOrRefuse } from '../support/options/strict.ts';
 
@@ -20,7 +19,7 @@ export function signalIn(
   const report = (message: string): void => warnOrRefuse(settings, invalid(message), 'SB_IGNORED_ARGUMENT');
   if (rest.some((each) => each !== undefined)) report(`${method} of a queue takes no argument after its options`);
   if (options === undefined) return undefined;
-  if (!is.object[0](options) || is.signal[0](options)) {
+  if (!conforms(options, is.object) || conforms(options, is.signal)) {
     report(`the last argument of ${method} is not an object of options; it must be one such as { signal }`);
     return undefined;
   }
@@ -31,7 +30,7 @@ export function signalIn(
       ? 'its only option is signal'
       : `its options are ${['signal', ...otherOptions.slice(0, -1)].join(', ')} and ${otherOptions.at(-1)}`;
   for (const name of namesIn(others)) report(`${method} has no option ${name}; ${known}`);
-  if (signal === undefined || is.signal[0](signal)) return signal as AbortSignal | undefined;
+  if (signal === undefined || conforms(signal, is.signal)) return signal as AbortSignal | undefined;
   report(`signal of ${method} is ${showValue(signal)}; it must be ${is.signal[1]}`);
   return undefined;
 }

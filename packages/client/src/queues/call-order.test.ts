@@ -1,11 +1,10 @@
-import { defer } from '@streambus/runtime';
 import { expect, it, vi } from 'vitest';
 import { ClientError } from '../support/errors/client-error.ts';
 import { CallOrder } from './call-order.ts';
 
 it('runs calls of one kind together, and holds an add until they have ended', async () => {
   const order = new CallOrder();
-  const response = defer<void>();
+  const response = Promise.withResolvers<void>();
   const [get, add] = [vi.fn(() => response.promise), vi.fn(async () => {})];
   const calls = [order.run('a', 'get', get), order.run('a', 'get', get), order.run('a', 'add', add)];
   await order.run('b', 'add', async () => {});
@@ -40,7 +39,7 @@ it('sends a retry that follows a timeout at once', async () => {
 
 it('lets no add overtake a held add of its key, even past an aborted one', async () => {
   const order = new CallOrder();
-  const [response, stop] = [defer<void>(), new AbortController()];
+  const [response, stop] = [Promise.withResolvers<void>(), new AbortController()];
   const started: string[] = [];
   const add = (id: string, key: string, signal?: AbortSignal) =>
     order.run(id, 'add', async () => started.push(id), signal, key);

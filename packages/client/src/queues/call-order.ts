@@ -1,6 +1,6 @@
+import { onAbort } from '@streambus/runtime';
 import { abortedError } from '../producer/topic-sender.ts';
 import { asNeverSent, ClientError } from '../support/errors/client-error.ts';
-import { onAbort } from '../support/options/on-abort.ts';
 
 export type CallKind = 'add' | 'get' | 'cancel' | 'abort' | 'remove' | 'promote' | 'schedule' | 'unschedule';
 

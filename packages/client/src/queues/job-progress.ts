@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, defer, delay, toError } from '@streambus/runtime';
+import { type Clock, type Deferred, delay, toError } from '@streambus/runtime';
 import { unsupportedJobFeature } from '../admin/operations/queues.ts';
 import { type Delivery, DeliveryAttempt } from '../consumer/share/delivery.ts';
 import type { Runner } from '../handlers/runner.ts';
@@ -130,7 +130,7 @@ interface Save extends Deferred<void> {
 }
 
 function createSave(): Save {
-  const { promise: outcome, resolve, reject } = defer<void>();
+  const { promise: outcome, resolve, reject } = Promise.withResolvers<void>();
   const promise = new ObservedPromise<void>((adopt) => adopt(outcome));
   const save = { promise, resolve, reject, isSettled: false };
   const onSettled = (): void => {

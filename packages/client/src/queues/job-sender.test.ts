@@ -1,10 +1,9 @@
-import { defer } from '@streambus/runtime';
 import { expect, it, vi } from 'vitest';
 import type { SentRecord } from '../records/outgoing-record.ts';
 import { JobSender } from './job-sender.ts';
 
 it('creates a deleted queue again only while the producer has jobs for it', async () => {
-  const sent = defer<SentRecord>();
+  const sent = Promise.withResolvers<SentRecord>();
   const forceLookup = vi.fn();
   const ensure = vi.fn(() => undefined);
   const sender = new JobSender({

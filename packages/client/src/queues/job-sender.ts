@@ -1,10 +1,9 @@
 import { jobRef } from '@streambus/kafka';
-import { fallbackTo } from '@streambus/runtime';
+import { fallbackTo, onAbort } from '@streambus/runtime';
 import type { SequencePlace } from '../producer/sequence.ts';
 import { abortedError } from '../producer/topic-sender.ts';
 import type { OutgoingRecord, SentRecord } from '../records/outgoing-record.ts';
 import { ClientError, isTopicMissing } from '../support/errors/client-error.ts';
-import { onAbort } from '../support/options/on-abort.ts';
 import type { AddedJob } from './queue.ts';
 
 export interface JobSenderDependencies {

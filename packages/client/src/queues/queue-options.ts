@@ -1,5 +1,5 @@
 import { jobLimits } from '@streambus/kafka';
-import { defineOptions, is, type Rule } from '@streambus/runtime';
+import { conforms, defineOptions, is, type Rule, reworded } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { delayRule, idRule } from '../records/delivery-options.ts';
 import type { StandardSchema } from '../records/topics/standard-schema.ts';
@@ -29,10 +29,10 @@ const earliestUnixMs = 1e11;
 export const latestUnixMs = 8.64e15;
 
 const jobId: Rule = [
-  (value) => idRule[0](value) && (value as string)[0] !== '@' && (value as string).isWellFormed(),
+  (value) => conforms(value, idRule) && (value as string)[0] !== '@' && (value as string).isWellFormed(),
   `${idRule[1]} that does not start with @`,
 ];
-export const jobKey: Rule = [(value) => idRule[0](value) && (value as string).isWellFormed(), idRule[1]];
+export const jobKey: Rule = [(value) => conforms(value, idRule) && (value as string).isWellFormed(), idRule[1]];
 // Other queues disagree on whether a high number is a high priority.
 const priority: Rule = [
   (value) => value === 'high' || value === 'normal' || value === 'low',
@@ -40,7 +40,7 @@ const priority: Rule = [
 ];
 const settings: Rule = [
   (value) =>
-    is.object[0](value) &&
+    conforms(value, is.object) &&
     Object.values(value as object).every(
       (each) => typeof each === 'string' || typeof each === 'boolean' || Number.isFinite(each),
     ),
@@ -63,7 +63,7 @@ const addRules: { readonly [Name in keyof AddOptions]-?: Rule } = {
   replace: is.boolean,
   signal: is.signal,
   attempts: is.integer(1, attemptsLimit),
-  backoff: [is.object[0], 'an object such as { initialMs: 1000, maxMs: 60_000 }'],
+  backoff: reworded(is.object, 'an object such as { initialMs: 1000, maxMs: 60_000 }'),
   keepMs: milliseconds(0, jobLimits.keepMs),
   keepId: is.boolean,
   key: jobKey,
@@ -184,7 +184,7 @@ export function jobOptionsOf(own: JobOptions, defaults: JobOptions): JobOptions 
 
 export function checkAddOptions(options: AddOptions): void {
   // This runs for each job, so the schema only explains a mistake.
-  let isValid = is.object[0](options);
+  let isValid = conforms(options, is.object);
   for (const name in options)
     isValid &&= addRules[name as keyof AddOptions]?.[0]?.(Reflect.get(options, name)) === true;
   const { backoff, delayMs, runAt, replace, id } = isValid ? options : readAdd(options);

@@ -40,7 +40,7 @@ export interface SentRecord {
 const fields: readonly string[] = ['value', 'key', 'headers', 'partition', 'timestamp', 'delayMs', 'deduplicate'];
 
 /** Warns of unknown fields. @throws ClientError `CLIENT_INVALID` if the record is not an object */
-export function checkFields(record: OutgoingRecord<unknown, unknown>): void {
+export function checkRecordFields(record: OutgoingRecord<unknown, unknown>): void {
   if (!isObject(record)) throw notAnObject(record);
   for (const name in record) {
     // A consumed record has extra fields, and can be forwarded without a warning.

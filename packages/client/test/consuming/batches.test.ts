@@ -1,5 +1,4 @@
 import { apis } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { Interceptor } from '../support/intercept.ts';
 import { createSkippingClock, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
@@ -10,7 +9,7 @@ it('keeps the order of each partition in concurrent batches, also across retries
   const [name, group, cluster] = [await real.topic(4), unique('g'), real.connect()];
   for (const partition of [0, 1, 2, 3]) await cluster.sendAll(name, numbered(1000, { partition }));
   const offsets: number[][] = [[], [], [], []];
-  const both = defer<void>();
+  const both = Promise.withResolvers<void>();
   let [calls, largest] = [0, 0];
   const options = { group, concurrency: 2, maxRecords: 70, retryDelayMs: 1, onError() {} };
   cluster.runBatches(name, options, async (records) => {

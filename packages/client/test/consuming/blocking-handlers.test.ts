@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { type Cluster, NonRetryableError } from '../../src/index.ts';
 import { createSkippingClock, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
@@ -36,7 +35,7 @@ it.each(Object.entries(consumers))('yields to the event loop after each blocking
     });
   const [name, cluster] = [await real.topic(), real.connect({}, { clock: { ...clock, nextTurn } })];
   await cluster.sendAll(name, numbered(count, { key: 'ann' }));
-  const done = defer<void>();
+  const done = Promise.withResolvers<void>();
   const turns: number[] = [];
   consume(cluster, name, unique('g'), () => {
     clock.skip(10);

@@ -1,5 +1,4 @@
 import { apis, batchBytes, encodeRecordBatch, stampBatch } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { nullable, text, topic } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
@@ -86,7 +85,7 @@ it('follows a topic that is recreated with fewer partitions, also while a table 
   const [name, other] = [await real.topic(2), real.connect()];
   await other.send(name, { key: 'tea', value: '1', partition: 1 });
   const loaded = await real.connect().table(name);
-  const [fetched, recreated] = [defer<void>(), defer<void>()];
+  const [fetched, recreated] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const broker = new Interceptor().on(apis.fetch, async (response) => {
     broker.off(apis.fetch);
     fetched.resolve();
@@ -161,7 +160,7 @@ it.each([
 ])('commits no offset of a deleted topic for its successor on a broker $broker', async ({ version, seeks }) => {
   const [name, group, other] = [await real.topic(), unique('g'), real.connect()];
   await other.send(name, { value: 'old' });
-  const [entered, recreated] = [defer<void>(), defer<void>()];
+  const [entered, recreated] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const broker = new Interceptor().limitVersion(apis.offsetCommit, version);
   // The classic protocol does not tell its members of the new topic.
   const assign = (members: readonly { id: string }[]) =>

@@ -1,5 +1,5 @@
 import type { Connection } from '@streambus/runtime';
-import { defer, NetworkError } from '@streambus/runtime';
+import { NetworkError } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { nodePorts } from '../../src/connection/node-ports.ts';
 import { type ClientPorts, CloseError, type ConsumerHandle } from '../../src/index.ts';
@@ -38,7 +38,7 @@ function createCuttableNetwork(): Pick<ClientPorts, 'dial'> & { cut(): void } {
 it('waits for the record of a loop when the code that started the loop closes the client', async () => {
   const [name, group, cluster] = [await real.topic(), unique('kitchen'), real.connect()];
   await cluster.send(name, { value: 'coffee' });
-  const started = defer<void>();
+  const started = Promise.withResolvers<void>();
   const cook = async (): Promise<void> => {
     for await (const _ of cluster.read(name, { group })) {
       started.resolve();
@@ -58,7 +58,7 @@ it('gives handlers the whole timeout, in which they can still send', async () =>
   const [name, results, group] = [await real.topic(), await real.topic(), unique('kitchen')];
   const cluster = real.connect({ timeoutMs: 10_000 }, { clock });
   await cluster.send(name, { value: 'coffee' });
-  const [started, proceed] = [defer<AbortSignal>(), defer<void>()];
+  const [started, proceed] = [Promise.withResolvers<AbortSignal>(), Promise.withResolvers<void>()];
   const consumer = cluster.run(name, { group }, async (_, { signal }) => {
     started.resolve(signal);
     await proceed.promise;
@@ -81,7 +81,7 @@ it.each(['run', 'runBatches'] as const)(
     const clock = createSkippingClock();
     const [name, group, cluster] = [await real.topic(), unique('kitchen'), real.connect({}, { clock })];
     await cluster.sendAll(name, numbered(4));
-    const started = defer<AbortSignal>();
+    const started = Promise.withResolvers<AbortSignal>();
     const handle = (offset: number | undefined, signal: AbortSignal): unknown => {
       if (offset !== 2) return undefined;
       started.resolve(signal);
@@ -112,7 +112,11 @@ it('names uncommitted records, unsent records and transactions when the cluster 
   const [name, group, id] = [await real.topic(), unique('kitchen'), unique('shop')];
   const cluster = real.connect({}, { dial: network.dial });
   await cluster.send(name, { value: 'coffee' });
-  const [started, sent, cut] = [defer<void>(), defer<void>(), defer<void>()];
+  const [started, sent, cut] = [
+    Promise.withResolvers<void>(),
+    Promise.withResolvers<void>(),
+    Promise.withResolvers<void>(),
+  ];
   void cluster.run(name, { group }, () => {
     started.resolve();
     return cut.promise;
@@ -138,7 +142,7 @@ it('names uncommitted records, unsent records and transactions when the cluster 
 it('aborts a transaction whose work hangs, so that readers are not blocked', async () => {
   const clock = createSkippingClock();
   const [name, id, cluster] = [await real.topic(), unique('shop'), real.connect({}, { clock })];
-  const sent = defer<void>();
+  const sent = Promise.withResolvers<void>();
   const transaction = cluster.transaction(
     id,
     async ({ send }) => {
@@ -161,7 +165,7 @@ it('aborts a transaction whose work hangs, so that readers are not blocked', asy
 it('ends the backoff of runInTransactions', async () => {
   const [name, cluster] = [await real.topic(), real.connect()];
   await cluster.send(name, { value: 'coffee' });
-  const failed = defer<unknown>();
+  const failed = Promise.withResolvers<unknown>();
   const options = { group: unique('kitchen'), retryDelayMs: 3_600_000, onError: failed.resolve };
   const consumer = cluster.runInTransactions(unique('shop'), name, options, () => Promise.reject(new Error('cold')));
   await failed.promise;
@@ -172,7 +176,7 @@ it('ends the backoff of runInTransactions', async () => {
 it('reports that the last transaction of runInTransactions could not be committed', async () => {
   const [name, id, group, cluster] = [await real.topic(), unique('shop'), unique('kitchen'), real.connect()];
   await cluster.send(name, { value: 'coffee' });
-  const [started, fenced] = [defer<void>(), defer<void>()];
+  const [started, fenced] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const errors: unknown[] = [];
   const stop = new AbortController();
   const options = { group, signal: stop.signal, onError: (error: unknown) => errors.push(error) };
@@ -195,7 +199,7 @@ it('reports that the last transaction of runInTransactions could not be committe
 it('ends a loop inside a transaction without waiting for the deadline', async () => {
   const [name, group, cluster] = [await real.topic(), unique('kitchen'), real.connect()];
   await cluster.send(name, { value: 'coffee' });
-  const started = defer<void>();
+  const started = Promise.withResolvers<void>();
   const transaction = cluster.transaction(unique('shop'), async () => {
     for await (const _ of cluster.read(name, { group })) started.resolve();
   });
@@ -236,7 +240,7 @@ it('refuses a wrong timeout, and stays open', async () => {
 it.each(['end', undefined] as const)('lets a handler finish a read with until: %s', async (until) => {
   const [name, prices, group, cluster] = [await real.topic(), await real.topic(), unique('kitchen'), real.connect()];
   await Promise.all([cluster.send(name, { value: 'coffee' }), cluster.sendAll(prices, numbered(3))]);
-  const [started, proceed] = [defer<void>(), defer<void>()];
+  const [started, proceed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const values: string[] = [];
   cluster.run(name, { group }, async () => {
     for await (const { value } of cluster.read(prices, { until })) {
@@ -257,7 +261,11 @@ it('keeps tables current for a transaction, which can also open tables and reads
   const warnings = collectWarnings();
   const [name, cluster] = [await real.topic(), real.connect()];
   const table = await cluster.table(name);
-  const [started, proceed, changed] = [defer<void>(), defer<void>(), defer<void>()];
+  const [started, proceed, changed] = [
+    Promise.withResolvers<void>(),
+    Promise.withResolvers<void>(),
+    Promise.withResolvers<void>(),
+  ];
   table.watch(() => changed.resolve());
   const sizes = cluster.transaction(unique('shop'), async () => {
     started.resolve();
@@ -299,7 +307,7 @@ async function loseRunningHandler() {
   const [name, results, group] = [await real.topic(2), await real.topic(), unique('kitchen')];
   const cluster = real.connect({}, { clock });
   for (const partition of [0, 1]) await cluster.send(name, { value: 'coffee', partition });
-  const [lost, proceed] = [defer<number | undefined>(), defer<void>()];
+  const [lost, proceed] = [Promise.withResolvers<number | undefined>(), Promise.withResolvers<void>()];
   const options = { group, rebalanceTimeoutMs: 20_000 };
   let [started, taken] = [0, 0];
   const consumer = cluster.run(

@@ -1,5 +1,4 @@
 import { apis, errorCodes, type FetchResponse } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { Interceptor } from '../support/intercept.ts';
 import { createSkippingClock, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
@@ -11,7 +10,7 @@ it.each(['end', new Date('2999-01-01'), 1000] as const)(
   async (target) => {
     const [name, results, group, cluster] = [await real.topic(), await real.topic(), unique('g'), real.connect()];
     await cluster.sendAll(name, numbered(3));
-    const sought = defer<void>();
+    const sought = Promise.withResolvers<void>();
     const consumer = cluster.runInTransactions(
       unique('id'),
       name,
@@ -66,7 +65,7 @@ it('continues with the other matches of a pattern when a topic is deleted during
   });
   const [cluster, other] = [real.connect({}, { clock, dial: broker.dial }), real.connect()];
   await other.send(deleted, { value: 'old' });
-  const seen = defer<string>();
+  const seen = Promise.withResolvers<string>();
   const options = { group: unique('g'), retryDelayMs: 1, onError: () => void other.send(kept, { value: 'new' }) };
   const consumer = cluster.runInTransactions(unique('id'), new RegExp(`^${prefix}`), options, async (record) => {
     if (record.topic !== deleted) return seen.resolve(String(record.value));
@@ -115,7 +114,7 @@ it.each(['transactions', 'calls in one transaction'] as const)(
   async (kind) => {
     const [name, id, group, cluster] = [await real.topic(), unique('id'), unique('g'), real.connect()];
     await cluster.send(name, { value: 'coffee' });
-    const [started, proceed] = [defer<void>(), defer<void>()];
+    const [started, proceed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     cluster.run(name, { group: unique('g') }, () => {
       started.resolve();
       return proceed.promise;
@@ -202,7 +201,7 @@ it('redelivers the first record after a committed offset beyond the end, but onl
 
 it('retries a record that is older than from, but was written after the start', async () => {
   const [name, results] = [await real.topic(), await real.topic()];
-  const fetched = defer<void>();
+  const fetched = Promise.withResolvers<void>();
   const broker = new Interceptor().on(apis.fetch, (response) => {
     fetched.resolve();
     return response;

@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
 import { inspect } from 'node:util';
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { type Codec, json, NonRetryableError, type ReceivedRecord, RetryAfter, text, topic } from '../../src/index.ts';
 import {
@@ -45,7 +44,7 @@ it.each(methods)('%s decodes a record again for each attempt', async (method) =>
   };
   const errors: unknown[] = [];
   const options = { group: unique('g'), retryDelayMs: 1, onError: (error: unknown) => errors.push(error) };
-  const done = defer<unknown>();
+  const done = Promise.withResolvers<unknown>();
   start(method, topic(name, { key: text, value }), options, (record) => done.resolve({ ...record }));
   expect(await done.promise).toMatchObject({ key: 'a', value: 'coffee' });
   expect(errors).toMatchObject([{ code: 'CLIENT_SCHEMA' }, { code: 'CLIENT_SCHEMA' }]);
@@ -139,7 +138,7 @@ it.each(methods)('%s skips a NonRetryableError, and does not count a RetryAfter 
 it.each(methods)('%s goes on with other partitions while one fails', async (method) => {
   const [name, group, cluster] = [await real.topic(2), unique('g'), real.connect()];
   await cluster.sendAll(name, numbered(11_000, { key: 'broken', partition: 0 }));
-  const failed = defer<unknown>();
+  const failed = Promise.withResolvers<unknown>();
   start(method, name, { group, retryDelayMs: 3_600_000, onError: failed.resolve }, ({ partition }) => {
     if (partition === 0) throw new Error('this customer fails');
   });
@@ -151,7 +150,7 @@ it.each(methods)('%s goes on with other partitions while one fails', async (meth
 it('run goes on with other keys of the partition while one fails', async () => {
   const [name, cluster] = [await real.topic(), real.connect()];
   await cluster.sendAll(name, [...numbered(1200, { key: 'broken' }), { key: 'fine', value: 'coffee' }]);
-  const done = defer<number>();
+  const done = Promise.withResolvers<number>();
   cluster.run(name, { group: unique('g'), retryDelayMs: 3_600_000, onError }, ({ key, offset }) => {
     if (String(key) === 'broken') throw new Error('this customer fails');
     done.resolve(offset);
@@ -163,7 +162,7 @@ it('fails the attempt of a codec that hangs', async () => {
   const clock = createSkippingClock();
   const [name, cluster] = [await real.topic(), real.connect({}, { clock })];
   await cluster.send(name, { value: 'coffee' });
-  const [decoding, failed] = [defer<void>(), defer<unknown>()];
+  const [decoding, failed] = [Promise.withResolvers<void>(), Promise.withResolvers<unknown>()];
   const decode = (): Promise<string> => {
     decoding.resolve();
     return forever();
@@ -319,7 +318,7 @@ it.each(methods)('%s does not serialize a record without a value that cannot be 
   };
   const logged: unknown[] = [];
   const log = (error: unknown, records?: unknown): unknown => logged.push([error, JSON.stringify(records)]);
-  const posted = defer<string>();
+  const posted = Promise.withResolvers<string>();
   const options = { group: unique('g'), retryDelayMs: 1, onError: log };
   start(method, topic(name, { key: text, value }), options, (record) => posted.resolve(JSON.stringify(record)));
   expect(JSON.parse(await posted.promise)).toMatchObject({ key: 'a', value: 'coffee' });

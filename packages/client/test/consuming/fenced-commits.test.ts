@@ -1,5 +1,4 @@
 import { apis, errorCodes } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { Interceptor } from '../support/intercept.ts';
 import { createSkippingClock, unique, useRealCluster } from '../support/real-cluster.ts';
@@ -11,7 +10,7 @@ const ignore = (): void => {};
 async function start(method: 'run' | 'runInTransactions') {
   const [clock, broker] = [createSkippingClock(), new Interceptor()];
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect({}, { clock, dial: broker.dial })];
-  const [committing, released] = [defer<void>(), defer<void>()];
+  const [committing, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const state = { commits: 0 };
   const fence = async <Response extends { topics: readonly { partitions: readonly object[] }[] }>(
     response: Response,

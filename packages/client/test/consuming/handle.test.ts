@@ -1,5 +1,4 @@
 import { apis, errorCodes } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { createRecordingLogger, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { type Attempt, type Cluster, json, topic, type WorkHandle } from '../../src/index.ts';
@@ -79,7 +78,11 @@ eachWay('%s times out a handler, names its record in the warning, and tries agai
 });
 
 eachWay('%s is not healthy while a handler without a timeout does not finish', async (_, start) => {
-  const [clock, started, finished] = [createSkippingClock(), defer<void>(), defer<void>()];
+  const [clock, started, finished] = [
+    createSkippingClock(),
+    Promise.withResolvers<void>(),
+    Promise.withResolvers<void>(),
+  ];
   const [handle] = await start(real.connect(noRequestTimeout, { clock }), { onError: ignore }, () => {
     started.resolve();
     return finished.promise;
@@ -213,7 +216,7 @@ it('keeps aborted transactions as its problem while a busy reader keeps yielding
 
 it('dead-letters a record that outlasts its transactions, and ignores the late ends of its handlers', async () => {
   const [name, results, dead] = [await real.topic(), await real.topic(), await real.topic()];
-  const [clock, released] = [createSkippingClock(), defer<void>()];
+  const [clock, released] = [createSkippingClock(), Promise.withResolvers<void>()];
   const cluster = real.connect({ ...noRequestTimeout, timeoutMs: Infinity }, { clock });
   await cluster.sendAll(name, [{ value: 'slow' }, { value: 'quick' }]);
   const slow: Attempt[] = [];
@@ -267,7 +270,7 @@ it('needs no Create permission for ifNotExists if the topic exists', async () =>
 });
 
 it('gives a partition to a free slot of runBatches while a batch of another one runs', async () => {
-  const [name, cluster, finished] = [await real.topic(4), real.connect(), defer<void>()];
+  const [name, cluster, finished] = [await real.topic(4), real.connect(), Promise.withResolvers<void>()];
   const seen = new Set<number>();
   await cluster.send(name, { value: 'slow', partition: 0 });
   cluster.runBatches(name, { group: unique('g'), concurrency: 2 }, (records) => {
@@ -342,7 +345,7 @@ it('asks the coordinator for its sessionTimeoutMs', async () => {
 });
 
 it('commits a seek to the end, past a failing record', async () => {
-  const [cluster, group, failed] = [real.connect(), unique('g'), defer<void>()];
+  const [cluster, group, failed] = [real.connect(), unique('g'), Promise.withResolvers<void>()];
   const name = await filled(cluster);
   const consumer = cluster.run(name, { group, onError: () => failed.resolve() }, () =>
     Promise.reject(new Error('503')),

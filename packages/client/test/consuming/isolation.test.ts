@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { expect, test } from 'vitest';
 import { createCrashingPorts } from '../support/crashing-client.ts';
 import {
@@ -34,7 +33,7 @@ it.each([
     const { ports, crash } = createCrashingPorts();
     const cluster = real.connect({}, ports);
     const isShared = crashes < Math.min(2, limit.crashes - 1);
-    const allStarted = defer<void>();
+    const allStarted = Promise.withResolvers<void>();
     let started = 0;
     for (const name of groups) {
       const options = { group: `${group}-${name}`, concurrency: 10, maxCrashes: limit.maxCrashes };
@@ -77,7 +76,7 @@ it('hands back the jobs that wait for their isolation, and starts none while the
   }
   await expect.poll(() => queue.counts()).toMatchObject({ waiting: 3 });
   const started: unknown[] = [];
-  const firstRun = defer<void>();
+  const firstRun = Promise.withResolvers<void>();
   queue.work({ concurrency: 3 }, ({ data }) => {
     started.push(data);
     return firstRun.promise;

@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { type Codec, text, topic } from '../../src/index.ts';
 import { numbered, unique, useRealCluster } from '../support/real-cluster.ts';
@@ -70,7 +69,7 @@ it.each([{}, { group: unique('g') }])(
 
 it('leaves a record that is being decoded at return to the next member', async () => {
   const [{ name, cluster }, group] = [await filled(1), unique('g')];
-  const [began, decoded] = [defer<void>(), defer<string>()];
+  const [began, decoded] = [Promise.withResolvers<void>(), Promise.withResolvers<string>()];
   const decode = (): Promise<string> => {
     began.resolve();
     return decoded.promise;

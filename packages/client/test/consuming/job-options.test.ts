@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import type { Job } from '../../src/index.ts';
 import { collect, collectWarnings, enableUpgradeNotices, unique, useRealCluster } from '../support/real-cluster.ts';
@@ -114,7 +113,7 @@ it('calls onCompleted when a job is done, and names a failed attempt in its warn
   const warnings = collectWarnings();
   const queue = real.connect().queue<number>(unique('jobs'), { attempts: 2, backoff: { initialMs: 0 } });
   await queue.add(21, { id: 'ann' });
-  const completed = defer<unknown>();
+  const completed = Promise.withResolvers<unknown>();
   const onCompleted = async ({ id, attempt }: Job, result: unknown) =>
     completed.resolve({ attempt, result, stored: await queue.get(id) });
   queue.work({ onCompleted }, ({ data, attempt }) => (attempt === 1 ? fail() : 2 * data));

@@ -1,5 +1,4 @@
 import { apis } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import { type Assign, json, type TopicPartition, text, topic } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
@@ -91,7 +90,7 @@ it('as the classic leader, ignores a missing topic of another member', async () 
   const clock = createSkippingClock();
   const lagging = new Interceptor();
   const [leader, other] = [real.connect({}, { clock }), real.connect({}, { dial: lagging.dial })];
-  const done = defer<void>();
+  const done = Promise.withResolvers<void>();
   const consumer = leader.run(orders, { group, assign }, () => done.resolve());
   await consumer.ready;
   await other.send(refunds, { value: 'refund' });
@@ -155,7 +154,7 @@ it('reports its state and lag, pauses, resumes and seeks', async () => {
 it('knows where it starts when it is ready', async () => {
   const [name, cluster] = [await real.topic(), real.connect()];
   await cluster.send(name, { value: 'old' });
-  const first = defer<string>();
+  const first = Promise.withResolvers<string>();
   await cluster.run(name, { group: unique('g'), from: 'end' }, ({ value }) => first.resolve(String(value))).ready;
   await cluster.send(name, { value: 'new' });
   expect(await first.promise).toBe('new');
@@ -208,7 +207,7 @@ it('outlasts an onRevoked that hangs', async () => {
   const warnings = collectWarnings();
   const [name, cluster] = [await real.topic(), real.connect()];
   await cluster.send(name, { value: 'coffee' });
-  const done = defer<void>();
+  const done = Promise.withResolvers<void>();
   cluster.run(name, { group: unique('g'), onRevoked: forever }, () => done.resolve());
   await done.promise;
   await expect(cluster.close({ timeoutMs: 500 })).rejects.toThrow('running handlers');
@@ -220,7 +219,7 @@ it('aborts a handler that keeps a partition from moving', async () => {
   const [name, group, cluster] = [await real.topic(2), unique('g'), real.connect({}, { clock })];
   for (const partition of [0, 1]) await cluster.send(name, { value: 'coffee', partition });
   const signals: AbortSignal[] = [];
-  const lost = defer<unknown>();
+  const lost = Promise.withResolvers<unknown>();
   const options = { group, rebalanceTimeoutMs: 20_000 };
   cluster.run(
     name,

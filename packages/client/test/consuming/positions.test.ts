@@ -1,5 +1,4 @@
 import { apis } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { type Assign, type Codec, text, topic } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
@@ -13,7 +12,7 @@ it('retries the other partitions of a batch whose handler returns because one wa
   const [name, cluster] = [await real.topic(2), real.connect({}, { clock })];
   for (const partition of [0, 1]) await cluster.send(name, { value: 'coffee', partition });
   const options = { group: unique('g'), rebalanceTimeoutMs: 20_000 };
-  const started = defer<void>();
+  const started = Promise.withResolvers<void>();
   const processed: number[] = [];
   cluster.runBatches(name, { ...options, maxRecords: 2, maxWaitMs: 3_600_000 }, async (records, { signal }) => {
     if (records.length === 2) {
@@ -48,7 +47,7 @@ it('aborts a transaction that catches the failure of process', async () => {
 
 it('gives no record to a call of process whose transaction has ended', async () => {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
-  const assigned = defer<void>();
+  const assigned = Promise.withResolvers<void>();
   const { late } = await cluster.transaction(group, async ({ process }) => {
     const late = process(name, { group, onAssigned: () => assigned.resolve() }, ignore);
     await assigned.promise;
@@ -62,7 +61,7 @@ it('gives no record to a call of process whose transaction has ended', async () 
 it('aborts a transaction that returns while process is at a record', async () => {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.send(name, { value: 'coffee' });
-  const [started, done] = [defer<void>(), defer<void>()];
+  const [started, done] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const result = cluster.transaction(group, ({ process }) => {
     process(name, { group }, () => {
       started.resolve();
@@ -92,7 +91,7 @@ it('loads a table whose topic is recreated meanwhile', async () => {
   const [name, cluster] = [await real.topic(), real.connect()];
   // These need several fetches.
   for (let count = 0; count < 8; count++) await cluster.send(name, { key: 'tea', value: 'x'.repeat(900_000) });
-  const [started, recreated] = [defer<void>(), defer<void>()];
+  const [started, recreated] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const value: Codec<string> = {
     ...text,
     async decode() {
@@ -129,7 +128,7 @@ it('reports a handler that still runs on a partition that was lost during close'
   for (const partition of [0, 1]) await cluster.send(name, { value: 'coffee', partition });
   const options = { group: unique('g'), rebalanceTimeoutMs: 20_000 };
   const signals: AbortSignal[] = [];
-  const done = defer<void>();
+  const done = Promise.withResolvers<void>();
   const first = cluster.run(name, { ...options, concurrency: 2 }, async (_, { signal }) => {
     signals.push(signal);
     await done.promise;

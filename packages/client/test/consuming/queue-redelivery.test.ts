@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { nodePorts } from '../../src/connection/node-ports.ts';
 import type { ClientPorts, StandardSchema } from '../../src/index.ts';
@@ -21,7 +20,7 @@ async function reconnectDuringRun(times: number, concurrency: number) {
   };
   const queue = real.connect().queue(unique('jobs'));
   await queue.add('parent');
-  const firstRun = defer<void>();
+  const firstRun = Promise.withResolvers<void>();
   const started: unknown[] = [];
   const worker = real
     .connect({}, ports)
@@ -63,8 +62,8 @@ it.each([
 it.each(['pause', 'close'] as const)('starts no job whose schema was running at %s', async (method) => {
   const queue = real.connect().queue(unique('jobs'));
   await queue.add(0);
-  const entered = defer<void>();
-  const validated = defer<{ value: unknown }>();
+  const entered = Promise.withResolvers<void>();
+  const validated = Promise.withResolvers<{ value: unknown }>();
   const validate = (): Promise<{ value: unknown }> => {
     entered.resolve();
     return validated.promise;

@@ -1,5 +1,4 @@
 import { subscribe, tracingChannel, unsubscribe } from 'node:diagnostics_channel';
-import { defer } from '@streambus/runtime';
 import { describe, expect, expectTypeOf, it, onTestFinished } from 'vitest';
 import { nodePorts } from '../../src/connection/node-ports.ts';
 import {
@@ -62,7 +61,7 @@ it('delays, replaces, cancels and promotes jobs', async () => {
   await queue.add('new', { id: 'a', runAt, replace: true });
   expect(await queue.get('a')).toMatchObject({ state: 'delayed', data: 'new', runAt });
   expect([await queue.cancel('b'), await queue.cancel('b')]).toEqual(['cancelled', 'not-found']);
-  const [started, mayEnd] = [defer<unknown>(), defer<void>()];
+  const [started, mayEnd] = [Promise.withResolvers<unknown>(), Promise.withResolvers<void>()];
   queue.work(({ data }) => {
     started.resolve(data);
     return mayEnd.promise;
@@ -144,7 +143,7 @@ it('fails the jobs of other producers that do not fit the schema, without callin
 it('uses no attempt for a job that close abandons', async () => {
   const queue = open({ attempts: 1 });
   await queue.add('slow');
-  const [started, again] = [defer<void>(), defer<number>()];
+  const [started, again] = [Promise.withResolvers<void>(), Promise.withResolvers<number>()];
   const worker = queue.work(() => {
     started.resolve();
     return forever();
@@ -233,7 +232,7 @@ it('adds jobs on a schedule that several processes store at once', async () => {
     { name: 'tick', everyMs: 1000 },
   ]);
   await expect.poll(async () => (await collect(queue.jobs('waiting'))).map((job) => job.schedule)).toContain('tick');
-  const tick = defer<Job>();
+  const tick = Promise.withResolvers<Job>();
   queue.work((job) => job.schedule === 'tick' && tick.resolve(job));
   expect((await tick.promise).data).toBeUndefined();
   expect([await queue.unschedule('tick'), await queue.unschedule('tick')]).toEqual([true, false]);

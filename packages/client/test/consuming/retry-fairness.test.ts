@@ -1,4 +1,4 @@
-import { defer, nextTurn } from '@streambus/runtime';
+import { nextTurn } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { type ReceivedRecord, RetryAfter } from '../../src/index.ts';
 import { createSkippingClock, unique, useRealCluster } from '../support/real-cluster.ts';
@@ -11,7 +11,7 @@ it.each(['run', 'runBatches', 'runInTransactions'] as const)(
     const clock = createSkippingClock();
     const [name, group, cluster] = [await real.topic(4), unique('g'), real.connect({}, { clock })];
     for (const partition of [0, 1, 2]) await cluster.send(name, { value: 'limited', partition });
-    const retrying = defer<void>();
+    const retrying = Promise.withResolvers<void>();
     let failures = 0;
     const handle = async (records: readonly ReceivedRecord[]): Promise<void> => {
       if (records.every(({ partition }) => partition === 3)) return;
@@ -37,7 +37,7 @@ it('completes a seek that waits for an aborted record while other partitions kee
   const healthy = { topic: name, partition: 3 };
   const orders = ['coffee', 'spoiled', 'milk'].map((value) => ({ value, partition: 3 }));
   await cluster.sendAll(name, orders);
-  const [failed, retrying] = [defer<void>(), defer<void>()];
+  const [failed, retrying] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   let failures = 0;
   const onError = (): void => {
     consumer.pause([healthy]);

@@ -1,5 +1,4 @@
 import { apis, errorCodes, type ResponseOf } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { expect, it, onTestFinished } from 'vitest';
 import { ClusterLink } from '../../src/cluster/cluster-link.ts';
 import { nodePorts } from '../../src/connection/node-ports.ts';
@@ -149,7 +148,7 @@ it('hands over a partition although its leader does not respond to the check of 
 it('redelivers the records of an aborted transaction after a seek to the end', async () => {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.send(name, { value: 'skipped' });
-  const processed = defer<string>();
+  const processed = Promise.withResolvers<string>();
   const onAssigned = (): void => consumer.seek({ topic: name, partition: 0 }, 'end');
   const options = { group, onAssigned, retryDelayMs: 1, onError: ignore };
   const consumer = cluster.runInTransactions(group, name, options, ({ value }, _, { attempt }) => {
@@ -231,7 +230,7 @@ it.each([
   ['default', {}],
   ['classic', { assign }],
 ])('gives up its partitions while a heartbeat has no response, with the %s protocol', async (_, protocol) => {
-  const [clock, broker, responds] = [createSkippingClock(), new Interceptor(), defer<void>()];
+  const [clock, broker, responds] = [createSkippingClock(), new Interceptor(), Promise.withResolvers<void>()];
   const [name, group] = [await real.topic(), unique('g')];
   const cluster = real.connect({ requestTimeoutMs: 1_000_000_000 }, { clock, dial: broker.dial });
   await cluster.send(name, { value: 'coffee' });

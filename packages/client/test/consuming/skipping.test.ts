@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { RetryAfter } from '../../src/index.ts';
 import { unique, useRealCluster } from '../support/real-cluster.ts';
@@ -89,7 +88,7 @@ it('skips a record that waits for its retry, and continues with its key', async 
 });
 
 it('moves past a running handler at once, and does not retry it', async () => {
-  const running = defer<void>();
+  const running = Promise.withResolvers<void>();
   const { consumer, partition, seen } = await getStuck(() => running.promise);
   consumer.seek(partition, 3, keep);
   expect(consumer.status().partitions).toMatchObject([{ offset: 6 }]);

@@ -1,4 +1,4 @@
-import { defer, nextTurn } from '@streambus/runtime';
+import { nextTurn } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { expect, it } from 'vitest';
 import { type Attempt, text, topic } from '../../src/index.ts';
@@ -10,7 +10,7 @@ const real = useRealCluster();
 async function startDecoding(method: 'run' | 'runBatches' | 'runInTransactions') {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.sendAll(name, numbered(3, { key: 'ann' }));
-  const [started, released] = [defer<void>(), defer<void>()];
+  const [started, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const decode = async (): Promise<string> => {
     started.resolve();
     await released.promise;

@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { CloseError, type ConnectOptions, json, NonRetryableError, topic } from '../../src/index.ts';
@@ -42,7 +41,7 @@ it.each([
   { option: true, outcome: 'coffee', warned: ['onAssigned failed: no cache'] },
 ])('with continueIfOnAssignedFails: $option, a hook that throws leads to $outcome', async (expected) => {
   if (expected.notices) enableUpgradeNotices();
-  const [warnings, outcome] = [collectWarnings(), defer<string>()];
+  const [warnings, outcome] = [collectWarnings(), Promise.withResolvers<string>()];
   const onAssigned = () => Promise.reject(new Error('no cache'));
   const options = { group: unique('g'), onAssigned, continueIfOnAssignedFails: expected.option };
   real
@@ -55,7 +54,7 @@ it.each([
 
 describe('after close has abandoned a handler', () => {
   async function abandon(options: ConnectOptions) {
-    const [cluster, started] = [real.connect(options), defer<void>()];
+    const [cluster, started] = [real.connect(options), Promise.withResolvers<void>()];
     const consumer = cluster.run(await filled(), { group: unique('g') }, () => {
       started.resolve();
       return forever();
@@ -104,7 +103,7 @@ describe('a missing deadLetterTopic', () => {
   });
 
   it('does not stop a consumer that may not create it', async () => {
-    const [warnings, seen] = [collectWarnings(), defer<string>()];
+    const [warnings, seen] = [collectWarnings(), Promise.withResolvers<string>()];
     const options = { group: unique('g'), deadLetterTopic: unique('dead') };
     const cluster = real.connect({ autoCreateTopics: false });
     const consumer = await cluster.run(await filled(), options, ({ value }) => seen.resolve(`${value}`)).ready;
@@ -140,7 +139,7 @@ describe.skipIf(isExternal)('on StreamBus', () => {
   });
 
   it('queue.work applies options that follow the handler, and refuses them with strict', async () => {
-    const [warnings, name, failed] = [collectWarnings(), unique('mails'), defer<unknown>()];
+    const [warnings, name, failed] = [collectWarnings(), unique('mails'), Promise.withResolvers<unknown>()];
     const work = (options: ConnectOptions) => {
       const queue = real.connect(options).queue(name);
       return Reflect.apply(queue.work, queue, [() => Promise.reject('down'), { onError: failed.resolve }]);

@@ -1,5 +1,5 @@
 import { apis } from '@streambus/kafka';
-import { defer, randomUuid } from '@streambus/runtime';
+import { randomUuid } from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
 import { expect, it } from 'vitest';
 import { Interceptor } from '../support/intercept.ts';
@@ -22,7 +22,7 @@ it('takes and hands over partitions while its assignment has an unknown topic id
 });
 
 it('gets the partitions of a topic that its own client has deleted, once it exists again', async () => {
-  const [joined, recreated] = [defer<void>(), defer<void>()];
+  const [joined, recreated] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const hold = async <Response>(response: Response): Promise<Response> => {
     joined.resolve();
     await recreated.promise;

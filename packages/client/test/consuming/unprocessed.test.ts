@@ -1,5 +1,4 @@
 import { apis, errorCodes } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { NonRetryableError } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
@@ -17,7 +16,7 @@ const real = useRealCluster();
 it('commits no offset of a deleted topic for its successor in a transaction', async () => {
   const [name, group, cluster, other] = [await real.topic(), unique('g'), real.connect(), real.connect()];
   await other.send(name, { value: 'old' });
-  const [entered, recreated] = [defer<void>(), defer<void>()];
+  const [entered, recreated] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const consumer = cluster.runInTransactions(unique('id'), name, { group, onError() {} }, async () => {
     // A paused consumer sends no fetch that would reveal the new topic.
     consumer.pause();
@@ -99,7 +98,7 @@ it('fails a transaction that its outer transaction awaits, and runs one that it 
 it('does not skip the record of a new topic at the offset of a record that has failed for good', async () => {
   const [name, cluster, other] = [await real.topic(), real.connect(), real.connect()];
   await other.send(name, { value: 'bad' });
-  const failed = defer<void>();
+  const failed = Promise.withResolvers<void>();
   const onError = (): void => {
     consumer.pause();
     failed.resolve();
@@ -123,14 +122,14 @@ it('does not repeat the seek of an aborted transaction in a new topic of the sam
   const interceptor = new Interceptor();
   const [name, cluster, other] = [await real.topic(), real.connect({}, { dial: interceptor.dial }), real.connect()];
   await other.sendAll(name, [{ value: 'old' }, { value: 'old' }, { value: 'old' }]);
-  const [entered, recreated] = [defer<void>(), defer<void>()];
+  const [entered, recreated] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const seen: string[] = [];
   let assignments = 0;
   // Apache Kafka assigns the recreated topic again.
   const onAssigned = (): void => {
     if (++assignments === 1) consumer.seek({ topic: name, partition: 0 }, 2);
   };
-  const aborted = defer<void>();
+  const aborted = Promise.withResolvers<void>();
   const onError = (): void => {
     interceptor.off(apis.listOffsets);
     aborted.resolve();

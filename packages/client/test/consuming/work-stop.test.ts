@@ -1,5 +1,4 @@
 import { apis } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { nodePorts } from '../../src/connection/node-ports.ts';
 import { ShareConsumer, type ShareError } from '../../src/index.ts';
@@ -45,7 +44,7 @@ it('causes no unhandled rejection if a retryLater that is not awaited fails', as
 });
 
 it('close does not wait for a leader that never completes the connection', async () => {
-  const [name, broker, connecting] = [await real.topic(), new Interceptor(), defer<void>()];
+  const [name, broker, connecting] = [await real.topic(), new Interceptor(), Promise.withResolvers<void>()];
   const cluster = real.connect({ connectTimeoutMs: hourMs, requestTimeoutMs: hourMs }, { dial: broker.dial });
   broker.on(apis.shareGroupHeartbeat, (response) => {
     broker.on(apis.apiVersions, () => {
@@ -62,8 +61,13 @@ it('close does not wait for a leader that never completes the connection', async
 
 it.each([true, false])('close reports a lost lock unless the redelivery is confirmed: %s', async (isConfirmed) => {
   collectWarnings();
-  const [name, group, broker, firstRun] = [await topicWithRecord(), unique('g'), new Interceptor(), defer<void>()];
-  const [cluster, dropped] = [real.connect({}, { dial: broker.dial }), defer<void>()];
+  const [name, group, broker, firstRun] = [
+    await topicWithRecord(),
+    unique('g'),
+    new Interceptor(),
+    Promise.withResolvers<void>(),
+  ];
+  const [cluster, dropped] = [real.connect({}, { dial: broker.dial }), Promise.withResolvers<void>()];
   const worker = cluster.work(name, { group, concurrency: 2 }, async ({ offset }) => {
     if (offset > 0) return;
     broker.on(apis.shareFetch, () => {
@@ -74,7 +78,7 @@ it.each([true, false])('close reports a lost lock unless the redelivery is confi
     await firstRun.promise;
   });
   await dropped.promise;
-  const redelivered = defer<void>();
+  const redelivered = Promise.withResolvers<void>();
   broker.on(apis.shareFetch, (response) => {
     if (response.responses[0]?.partitions[0]?.acquiredRecords.length) redelivered.resolve();
     return response;

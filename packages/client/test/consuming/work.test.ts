@@ -1,6 +1,5 @@
 import { once } from 'node:events';
 import { apis, errorCodes } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { json, NonRetryableError, RetryAfter, ShareConsumer, topic } from '../../src/index.ts';
 import { createCrashingPorts } from '../support/crashing-client.ts';
@@ -103,7 +102,7 @@ it.skipIf(isExternal)('runs other records while one waits in its last delivery',
 it.skipIf(isExternal)('hands back a record whose handler close abandons in its last delivery', async () => {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.send(name, { value: 'slow' });
-  const last = defer<void>();
+  const last = Promise.withResolvers<void>();
   const worker = cluster.work(name, { group }, (_, { attempt }) => {
     if (attempt < 5) throw new RetryAfter(1);
     last.resolve();
@@ -124,7 +123,7 @@ it.each(['close', 'a lost lock, which it throws', 'a lost lock, at which it retu
     const cluster = real.connect({}, { dial: broker.dial });
     await real.connect().admin.configure({ group }, { 'share.delivery.count.limit': 2 });
     await cluster.send(name, { value: 'slow' });
-    const last = defer<void>();
+    const last = Promise.withResolvers<void>();
     cluster.work(name, { group, deadLetterTopic: dead, concurrency: 2 }, async (_, { attempt, signal }) => {
       if (attempt === 1) throw new RetryAfter(1);
       last.resolve();
@@ -175,7 +174,7 @@ it.each(['work', 'ShareConsumer'])('graceful stops of %s use up no delivery', as
 it('gives the records behind a slow one to another worker, in their first delivery', async () => {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.sendAll(name, numbered(200));
-  const [started, mayEnd] = [defer<void>(), defer<void>()];
+  const [started, mayEnd] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const attempts: number[] = [];
   cluster.work(name, { group }, ({ offset }, { attempt }) => {
     if (offset !== 10) return void attempts.push(attempt);
@@ -209,11 +208,11 @@ it.skipIf(isExternal)('reports records that were deleted before the group had pr
 it('takes nothing while it is paused, and hands back what close abandons', async () => {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.send(name, { value: 'mail' });
-  const again = defer<number>();
+  const again = Promise.withResolvers<number>();
   const paused = real.connect().work(name, { group }, (_, { attempt }) => again.resolve(attempt));
   paused.pause();
   await paused.ready;
-  const started = defer<AbortSignal>();
+  const started = Promise.withResolvers<AbortSignal>();
   cluster.work(name, { group }, (_, { signal }) => {
     started.resolve(signal);
     return forever();
@@ -230,7 +229,7 @@ it.skipIf(isExternal)('dead-letters a record that has reached maxCrashes, withou
   await real.connect().sendAll(name, [{ value: 'poison' }]);
   const { ports, crash } = createCrashingPorts();
   const cluster = real.connect({}, ports);
-  const crashed = defer<void>();
+  const crashed = Promise.withResolvers<void>();
   cluster.work(name, { group }, () => {
     crash();
     crashed.resolve();
@@ -247,7 +246,7 @@ it.skipIf(isExternal)('dead-letters a record that has reached maxCrashes, withou
 
 it.skipIf(isExternal)('gives every worker all partitions, so that no record waits behind a slow one', async () => {
   const [name, group, cluster] = [await real.topic(3), unique('g'), real.connect()];
-  const mayEnd = defer<void>();
+  const mayEnd = Promise.withResolvers<void>();
   let done = 0;
   const workers = [1, 2, 3].map(() =>
     real.connect().work(name, { group }, ({ value }) => (String(value) === 'slow' ? mayEnd.promise : void done++)),
@@ -308,7 +307,7 @@ it.skipIf(isExternal).each([
 it.skipIf(isExternal)('keeps the delay of a RetryAfter in the last delivery when it closes', async () => {
   const [name, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   await cluster.send(name, { value: 'busy' });
-  const waiting = defer<void>();
+  const waiting = Promise.withResolvers<void>();
   const worker = cluster.work(name, { group }, (_, { attempt }) => {
     if (attempt === 5) waiting.resolve();
     throw new RetryAfter(attempt === 5 ? 3_600_000 : 1);
@@ -328,7 +327,7 @@ it.each([true, false])(
     collectWarnings();
     const [name, group, broker] = [await real.topic(), unique('g'), hideGroupSettings()];
     await real.connect().send(name, { value: 'parent' });
-    const firstRun = defer<void>();
+    const firstRun = Promise.withResolvers<void>();
     const [runs, done]: [string[], string[]] = [[], []];
     const cluster = real.connect({}, { dial: broker.dial });
     const options = { group, concurrency: 2, retryDelayMs: 1, onError() {} };
@@ -337,7 +336,7 @@ it.each([true, false])(
       return runs.push(`${value}`) === 1 ? firstRun.promise : done.push(`${value}`);
     });
     await expect.poll(() => runs).toEqual(['parent']);
-    const redelivered = defer<void>();
+    const redelivered = Promise.withResolvers<void>();
     let isDropped = false;
     broker.on(apis.shareFetch, (response) => {
       if (!isDropped) {
@@ -365,7 +364,7 @@ it('on Kafka, repeats a failed run whose record was redelivered meanwhile, even 
   collectWarnings();
   const [name, group, broker] = [await real.topic(), unique('g'), hideGroupSettings()];
   await real.connect().send(name, { value: 'parent' });
-  const firstRun = defer<void>();
+  const firstRun = Promise.withResolvers<void>();
   const runs: unknown[] = [];
   let signal: AbortSignal | undefined;
   const cluster = real.connect({}, { dial: broker.dial });

@@ -1,4 +1,4 @@
-import { assert, defer, type PacedCalls } from '@streambus/runtime';
+import { assert, type PacedCalls } from '@streambus/runtime';
 import { cancelled } from '../api/errors.ts';
 import type { CallToken } from '../state/effects.ts';
 
@@ -23,7 +23,7 @@ export class OpenCalls<Response> {
    * @param onAbort - called when the signal is aborted; the promise then rejects with `COORDINATOR_CALL_CANCELLED`
    */
   begin(token: CallToken, signal: AbortSignal | undefined, onAbort: () => void): Promise<Response> {
-    const { promise, resolve, reject } = defer<Response>();
+    const { promise, resolve, reject } = Promise.withResolvers<Response>();
     const abort = (): void => {
       this.#calls.delete(token);
       signal?.removeEventListener('abort', abort);

@@ -2,8 +2,8 @@ import {
   type Clock,
   checkFields,
   checkResult,
+  conforms,
   type Deferred,
-  defer,
   defineOptions,
   is,
   isJsonObject,
@@ -28,7 +28,7 @@ export interface ProducerIdBlock {
 const blockRule: Rule = [
   (value) => {
     const { firstProducerId: first, length } = isJsonObject(value) ? value : {};
-    return is.integer()[0](first) && is.integer(1, Number.MAX_SAFE_INTEGER - Number(first))[0](length);
+    return conforms(first, is.integer()) && conforms(length, is.integer(1, Number.MAX_SAFE_INTEGER - Number(first)));
   },
   '{ firstProducerId, length }: a range of at least one safe integer, from 0',
 ];
@@ -166,7 +166,7 @@ class BlockProducerIdAllocator implements ProducerIdAllocator {
   }
 
   #wait(signal: AbortSignal | undefined): Promise<number> {
-    const deferred = defer<number>();
+    const deferred = Promise.withResolvers<number>();
     const onAbort = (): void => this.#refuse(caller, cancelled(signal));
     const { allocateTimeoutMs } = this.#options;
     const onTimeout = (): void =>

@@ -3,6 +3,7 @@ import {
   type Connection,
   callSafely,
   checkResult,
+  type Deferred,
   is,
   NetworkError,
   type Timer,
@@ -55,7 +56,7 @@ export interface ProtocolClient {
 /** Most Fetch responses fit in this initial allocation, so they are read without a copy. */
 const firstPieceBytes = 16 * 1024 * 1024;
 
-type Call = Pick<PromiseWithResolvers<Uint8Array>, 'resolve' | 'reject'>;
+type Call = Pick<Deferred<Uint8Array>, 'resolve' | 'reject'>;
 
 /** Creates a client on a connection that has not been started yet. */
 export function createProtocolClient(connection: Connection, options: ProtocolClientOptions): ProtocolClient {

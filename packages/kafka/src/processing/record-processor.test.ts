@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -108,7 +107,7 @@ describe('threads', () => {
 
   it('open no large batch while the last one is in use, but compress for its user', async () => {
     const large = encodeRecordBatch([{ value: new Uint8Array(17_000_000) }], { codec: await compression.load('zstd') });
-    const released = defer<void>();
+    const released = Promise.withResolvers<void>();
     const section = await threaded.decompress(large, released.promise);
     const ended: string[] = [];
     const next = Promise.resolve(threaded.inspect(large)).then(() => ended.push('next'));

@@ -1,6 +1,6 @@
 import { extname } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { type Clock, type Deferred, defer, nextTurn, toError } from '@streambus/runtime';
+import { type Clock, type Deferred, nextTurn, toError } from '@streambus/runtime';
 import { makeRoomForBuffer } from '@streambus/runtime/node';
 import { KafkaError } from '../errors/kafka-error.ts';
 import type { TaskReply, TaskRequest } from './record-worker.ts';
@@ -85,7 +85,7 @@ export class RecordThreads {
     this.#queuedBytes += length;
     const isCompressed = task.kind === 'compress' || task.kind === 'recompress';
     const isLarge = isCompressed && length > smallTaskBytes;
-    const job: Job = { task, maxBytes, done: defer(), isLarge, released };
+    const job: Job = { task, maxBytes, done: Promise.withResolvers(), isLarge, released };
     (isLarge ? this.#large : this.#small).push(job);
     this.#dispatch();
     return job.done.promise;

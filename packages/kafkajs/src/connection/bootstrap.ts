@@ -1,5 +1,5 @@
-import { type ClusterLink, parseBrokers, withinDeadline } from '@streambus/client/parts';
-import { type Clock, type SocketAddress, toError } from '@streambus/runtime';
+import { type ClusterLink, parseBrokers } from '@streambus/client/parts';
+import { type Clock, type SocketAddress, toError, withDeadline } from '@streambus/runtime';
 import { KafkaJSConnectionError } from '../errors/errors.ts';
 import type { KafkaConfig } from '../types/connection.ts';
 
@@ -16,7 +16,7 @@ export async function resolveBrokers(
   let addresses: string[];
   try {
     const timeoutError = (): Error => new Error(`it has not finished within ${timeoutMs} ms (requestTimeout)`);
-    addresses = await withinDeadline(brokers(), { clock, timeoutMs, timeoutError });
+    addresses = await withDeadline(Promise.resolve(brokers()), { clock, timeoutMs, timeoutError });
   } catch (thrown) {
     throw new KafkaJSConnectionError(`the brokers function has failed: ${toError(thrown).message}`, {}, thrown);
   }

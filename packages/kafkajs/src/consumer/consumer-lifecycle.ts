@@ -1,5 +1,5 @@
 import { type ClusterLink, isCalledByWork, PausedPartitions, partitionName } from '@streambus/client/parts';
-import { type Timer, toError } from '@streambus/runtime';
+import { type Deferred, type Timer, toError } from '@streambus/runtime';
 import { checkArray, invalid } from '../arguments/check.ts';
 import { backoffAfter } from '../connection/retry-times.ts';
 import type { Session } from '../connection/session.ts';
@@ -39,7 +39,7 @@ interface Attempt {
   readonly paused: PausedPartitions;
   readonly seeks: Map<string, number>;
   /** Resolves when the member has joined its group for the first time, or has failed to. */
-  readonly started: PromiseWithResolvers<void>;
+  readonly started: Deferred<void>;
   /** Set once the consumer is connected. */
   run?: ConsumerRun;
 }

@@ -1,5 +1,5 @@
-import { type GroupMember, partitionName, withinDeadline } from '@streambus/client/parts';
-import { untilAborted, upgradeNotice } from '@streambus/runtime';
+import { type GroupMember, partitionName } from '@streambus/client/parts';
+import { untilAborted, upgradeNotice, withDeadline } from '@streambus/runtime';
 import { warnOfOutage } from '../connection/outages.ts';
 import { convertError, exhausted } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError, KafkaJSProtocolError } from '../errors/errors.ts';
@@ -96,7 +96,7 @@ export class ConsumerRun implements RunningMember {
       timeoutMs: link.settings.requestTimeoutMs,
       timeoutError: () => stopped,
     };
-    await withinDeadline(membership.leave(), deadline).catch(() => {});
+    await withDeadline(membership.leave(), deadline).catch(() => {});
   }
 
   /** Carries out the pending seeks of assigned partitions. The others stay pending until their partition is assigned. */

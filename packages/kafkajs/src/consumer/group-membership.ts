@@ -9,7 +9,7 @@ import {
   type RebalanceResult,
 } from '@streambus/client/parts';
 import type { JoinGroupResponse } from '@streambus/kafka';
-import { delay } from '@streambus/runtime';
+import { type Deferred, delay } from '@streambus/runtime';
 import { exhausted } from '../errors/convert-error.ts';
 import { KafkaJSNonRetriableError } from '../errors/errors.ts';
 import type { Emitter } from '../events/emitter.ts';
@@ -58,7 +58,7 @@ export class GroupMembership implements ClassicHost, PartitionOwner {
   readonly #connectionId;
   readonly #member: ClassicMembership;
   #confirmedMs = 0;
-  #nextHeartbeat: PromiseWithResolvers<void> | undefined;
+  #nextHeartbeat: Deferred<void> | undefined;
   #failingSinceMs: number | undefined;
   #isOnlyMember = false;
   #isAlive = true;

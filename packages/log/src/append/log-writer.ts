@@ -3,9 +3,9 @@ import {
   callListener,
   type Deferred,
   DiskError,
-  defer,
   fallbackTo,
   reportIfProgrammingError,
+  Semaphore,
   toError,
 } from '@streambus/runtime';
 import { LogError, toLogError } from '../context/errors.ts';
@@ -56,7 +56,7 @@ export interface LogWriterEvents {
  */
 export class LogWriter implements BatchWriteOwner {
   /** Held during each write, and by every operation that changes segments at the end of the log. */
-  readonly turn: Mutex = new Mutex();
+  readonly turn: Semaphore = new Semaphore(1);
   readonly log: JournaledLog;
   readonly #context: LogContext;
   readonly #state: LogState;
@@ -105,7 +105,7 @@ export class LogWriter implements BatchWriteOwner {
   /** Resolves when the queue is empty. */
   async drain(): Promise<void> {
     while (this.#phase !== 'idle') {
-      this.#drained ??= defer();
+      this.#drained ??= Promise.withResolvers();
       await this.#drained.promise;
     }
   }
@@ -145,7 +145,7 @@ export class LogWriter implements BatchWriteOwner {
       this.#drained = undefined;
       return;
     }
-    const busy = this.turn.lock();
+    const busy = this.turn.acquire();
     const target = busy === undefined ? this.#active.reuse() : undefined;
     if (target === undefined) void this.#prepareAndWrite(busy);
     else this.#write(target);
@@ -164,7 +164,7 @@ export class LogWriter implements BatchWriteOwner {
   }
 
   #endTurn(): void {
-    this.turn.unlock();
+    this.turn.release();
     this.#writeNext();
   }
 
@@ -380,42 +380,5 @@ export class LogWriter implements BatchWriteOwner {
   #reject(error: Error): void {
     assert(error instanceof LogError, 'only a refusal of the disk rejects what waits');
     this.#events.onRejected(error);
-  }
-}
-
-/** Serves its users in order. Unlike a `SerialQueue`, it creates no promise while it is free. */
-class Mutex {
-  #isLocked = false;
-  #waiting: (() => void)[] | undefined;
-
-  /** @returns a promise if the caller has to wait for the lock */
-  lock(): Promise<void> | undefined {
-    if (this.#isLocked) return new Promise((resolve) => this.#enqueue(resolve));
-    this.#isLocked = true;
-    return undefined;
-  }
-
-  unlock(): void {
-    const next = this.#waiting?.shift();
-    if (next !== undefined) {
-      next();
-      return;
-    }
-    this.#waiting = undefined;
-    this.#isLocked = false;
-  }
-
-  #enqueue(resume: () => void): void {
-    this.#waiting ??= [];
-    this.#waiting.push(resume);
-  }
-
-  async run<T>(task: () => Promise<T>): Promise<T> {
-    await this.lock();
-    try {
-      return await task();
-    } finally {
-      this.unlock();
-    }
   }
 }

@@ -1,4 +1,4 @@
-import { checkResult, is, type Rule } from '@streambus/runtime';
+import { checkResult, conforms, is, type Rule } from '@streambus/runtime';
 import type { AppendFrame, UnnumberedFrame } from './append-frame.ts';
 
 /**
@@ -75,15 +75,15 @@ export interface FrameFormat {
 
 export const isFrameFormat: Rule = [
   (value) => {
-    if (!is.object[0](value)) return false;
+    if (!conforms(value, is.object)) return false;
     const { name, headerBytes, readHeader, verify, verifyResized, correct, isSendable, mend, encode } =
       value as FrameFormat;
     return (
       typeof name === 'string' &&
       Number.isSafeInteger(headerBytes) &&
       headerBytes > 0 &&
-      [readHeader, verify].every(is.function[0]) &&
-      [verifyResized, correct, isSendable, mend, encode].every(is.optional(is.function)[0])
+      [readHeader, verify].every((each) => conforms(each, is.function)) &&
+      [verifyResized, correct, isSendable, mend, encode].every((each) => conforms(each, is.optional(is.function)))
     );
   },
   'a FrameFormat with name, headerBytes, readHeader and verify',

@@ -1,4 +1,4 @@
-import { defineOptions, is, type OptionsReader, type WithDefaults } from '@streambus/runtime';
+import { defineOptions, is, type OptionsReader, onAbort, type WithDefaults } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { LogError } from '../context/errors.ts';
 import type { LogContext } from '../context/log-context.ts';
@@ -52,9 +52,8 @@ export async function* followLog(
   if (fromOffset > state.endOffset) throw beyondEnd(context, state, fromOffset);
   const follower: Follower = { nextOffset: fromOffset, truncatedTo: undefined, wake: undefined };
   const isAborted = (): boolean => signal?.aborted === true;
-  const onAbort = (): void => follower.wake?.();
   state.followers.add(follower);
-  signal?.addEventListener('abort', onAbort);
+  const stopListening = onAbort(signal, () => follower.wake?.());
   try {
     while (!isAborted() && !state.closing) {
       requireNothingLost(context, state, follower);
@@ -77,7 +76,7 @@ export async function* followLog(
       if (isUnchanged && state.cuts === cuts) await whenWoken(follower, state, signal);
     }
   } finally {
-    signal?.removeEventListener('abort', onAbort);
+    stopListening();
     state.followers.delete(follower);
   }
 }

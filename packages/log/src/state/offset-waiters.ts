@@ -1,4 +1,4 @@
-import { type Deferred, defer } from '@streambus/runtime';
+import type { Deferred } from '@streambus/runtime';
 
 interface Waiter {
   readonly offset: number;
@@ -23,7 +23,11 @@ export class OffsetWaiters {
 
   wait(offset: number): Promise<void> {
     const before = this.#lastUpTo(offset);
-    const waiter = { offset, deferred: defer<void>(), next: before === undefined ? this.#first : before.next };
+    const waiter = {
+      offset,
+      deferred: Promise.withResolvers<void>(),
+      next: before === undefined ? this.#first : before.next,
+    };
     if (before === undefined) this.#first = waiter;
     else before.next = waiter;
     if (waiter.next === undefined) this.#last = waiter;

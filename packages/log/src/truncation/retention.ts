@@ -1,4 +1,4 @@
-import { defineOptions, is, type OptionsReader, type WithDefaults } from '@streambus/runtime';
+import { defineOptions, is, type OptionsReader, reworded, type WithDefaults } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { invalidOption } from '../context/option-schemas.ts';
 import type { SegmentSummary } from '../segment/segment.ts';
@@ -33,7 +33,7 @@ export const checkRetainOptions: OptionsReader<
 > = defineOptions(
   'retain',
   () => {
-    const limit = z.optional(z.custom<number>(is.number()[0], 'a number from 0, or undefined for no limit'));
+    const limit = z.optional(z.custom<number>(...reworded(is.number(), 'a number from 0, or undefined for no limit')));
     return z.object({
       nowMs: z.optional(z.number().check(z.gte(0))),
       retentionMs: limit,

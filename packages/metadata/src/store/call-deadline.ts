@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '@streambus/runtime';
+import { type Clock, onAbort, type Timer } from '@streambus/runtime';
 
 export interface Wait<T> {
   /** Starts the operation. The returned function cancels it with a reason. */
@@ -9,8 +9,6 @@ export interface Wait<T> {
 
 /** The reason of a call whose deadline has passed. */
 const expired = new Error('the deadline has passed');
-
-const nothing = (): void => {};
 
 /**
  * Ends a call early when its deadline passes, its caller aborts it, or the store is closed. A call waits for one
@@ -30,7 +28,7 @@ export class CallLimit {
     this.#clock = clock;
     this.timeoutMs = timeoutMs;
     this.#deadlineMs = clock.monotonicMs() + timeoutMs;
-    this.close = signal === undefined ? nothing : this.#listenTo(signal);
+    this.close = onAbort(signal, () => this.end(signal?.reason));
   }
 
   /** Whether the deadline ended the call. */
@@ -86,12 +84,5 @@ export class CallLimit {
           ? this.#clock.setTimer(leftMs, () => this.end(expired))
           : this.#clock.setTimer(limit.afterMs, () => interrupt(limit.error()));
     });
-  }
-
-  #listenTo(signal: AbortSignal): () => void {
-    const onAbort = (): void => this.end(signal.reason);
-    signal.addEventListener('abort', onAbort, { once: true });
-    if (signal.aborted) onAbort();
-    return () => signal.removeEventListener('abort', onAbort);
   }
 }

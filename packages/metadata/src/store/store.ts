@@ -6,6 +6,7 @@ import {
   is,
   type Logger,
   type Random,
+  Semaphore,
   silentLogger,
   type Timer,
 } from '@streambus/runtime';
@@ -22,7 +23,6 @@ import { CallLimit } from './call-deadline.ts';
 import { checkOptionalFields } from './check-command.ts';
 import { Breaker } from './circuit-breaker.ts';
 import { CommandCall } from './command-call.ts';
-import { InflightLimit } from './inflight-limit.ts';
 import type { LeaderStatus, Proposer } from './proposer.ts';
 import { AttemptTimeout, type Persistence, PersistentCall, type Work } from './retrying-call.ts';
 import { type MetadataStoreOptions, storeOptions } from './store-options.ts';
@@ -159,7 +159,7 @@ class Store implements MetadataStore {
   readonly #options: Required<MetadataStoreOptions>;
   readonly #dependencies: MetadataStoreDependencies;
   readonly #logger: Logger;
-  readonly #limit: InflightLimit;
+  readonly #inflight: Semaphore;
   readonly #breaker: Breaker;
   readonly #persistence: Persistence;
   readonly #calls = new Set<PersistentCall>();
@@ -173,7 +173,7 @@ class Store implements MetadataStore {
     this.#options = options;
     this.#dependencies = dependencies;
     this.#logger = dependencies.logger ?? silentLogger;
-    this.#limit = new InflightLimit(options);
+    this.#inflight = new Semaphore(options.maxInflightCommands);
     const { breakerOpenAfterMs: openAfterMs, breakerProbeIntervalMs: probeIntervalMs } = options;
     this.#breaker = new Breaker({ openAfterMs, probeIntervalMs });
     const { attemptTimeoutMs, minBackoffMs, maxBackoffMs } = options;
@@ -197,7 +197,7 @@ class Store implements MetadataStore {
   }
 
   get inflightCount(): number {
-    return this.#limit.count;
+    return this.#inflight.held + this.#inflight.waiting;
   }
 
   get isBreakerOpen(): boolean {
@@ -280,19 +280,32 @@ class Store implements MetadataStore {
     return this.#persist(`command ${command.kind}`, options, new CommandCall(this.#dependencies.proposer, command));
   }
 
+  /** @throws MetadataError `METADATA_OVERLOADED`; the reason for which the call has ended */
+  #enqueue({ limit }: PersistentCall): Promise<void> {
+    const { held, waiting } = this.#inflight;
+    const { maxInflightCommands, maxQueuedCommands } = this.#options;
+    if (waiting < maxQueuedCommands) return limit.wait<void>({ begin: (resolve) => this.#inflight.enqueue(resolve) });
+    throw new MetadataError(
+      'METADATA_OVERLOADED',
+      `${held} commands are in flight and ${waiting} are queued; ` +
+        `the limits are ${maxInflightCommands} and ${maxQueuedCommands}`,
+      { retriable: true },
+    );
+  }
+
   /** Retries an operation within the limits of the store. */
   async #persist<T>(what: string, options: CallOptions, work: Work<T>): Promise<T> {
     const call = this.#begin(what, options);
     try {
       if (!this.#breaker.admit(this.#dependencies.clock.monotonicMs())) throw this.#unavailable(what);
-      const turn = this.#limit.enter(call.limit);
-      if (turn !== undefined) await turn;
+      call.limit.throwIfEnded();
+      if (!this.#inflight.tryAcquire()) await this.#enqueue(call);
       try {
         const result = await call.run(work);
         this.#recordSuccess();
         return result;
       } finally {
-        this.#limit.leave();
+        this.#inflight.release();
       }
     } catch (error) {
       work.abandon?.();

@@ -1,4 +1,4 @@
-import { defer, rethrowProgrammingError, toError } from '@streambus/runtime';
+import { onAbort, rethrowProgrammingError, toError, withDeadline } from '@streambus/runtime';
 import { ObjectStoreError } from '../store/errors.ts';
 import type { CredentialPorts, CredentialSource, Credentials } from './credentials.ts';
 import { fromInstance } from './instance.ts';
@@ -68,23 +68,19 @@ async function withSdk(
   what: string,
   provide: () => Promise<Credentials | undefined>,
 ): Promise<Credentials | undefined> {
-  const ended = defer<never>();
-  const onClose = (): void => ended.reject(new Error('the store was closed'));
-  const timer = clock.setTimer(providerTimeoutMs, () =>
-    ended.reject(new Error(`no response within ${providerTimeoutMs / 1000} s`)),
-  );
-  signal.addEventListener('abort', onClose);
+  const timeoutError = (): Error => new Error(`no response within ${providerTimeoutMs / 1000} s`);
+  const closed = new AbortController();
+  const stopListening = onAbort(signal, () => closed.abort(new Error('the store was closed')));
   try {
     signal.throwIfAborted();
-    return await Promise.race([provide(), ended.promise]);
+    return await withDeadline(provide(), { clock, timeoutMs: providerTimeoutMs, timeoutError, signal: closed.signal });
   } catch (thrown) {
     rethrowProgrammingError(thrown);
     // The cause is omitted, because SDK errors carry the response, which would be logged with them.
     const message = `cannot get credentials of ${what}: ${toError(thrown).message}`;
     throw new ObjectStoreError('STORE_DENIED', message, { retriable: true });
   } finally {
-    timer.cancel();
-    signal.removeEventListener('abort', onClose);
+    stopListening();
   }
 }
 

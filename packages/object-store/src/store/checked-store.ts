@@ -1,4 +1,12 @@
-import { defineOptions, is, type OptionsReader, type Rule, requireBytes, showValue } from '@streambus/runtime';
+import {
+  conforms,
+  defineOptions,
+  is,
+  type OptionsReader,
+  type Rule,
+  requireBytes,
+  showValue,
+} from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { checkKey, isKey } from './check-key.ts';
 import { invalidArgument } from './errors.ts';
@@ -29,10 +37,10 @@ const isPosition = is.integer();
 /** A condition that is not understood must not become an unconditional write, or another condition. */
 const isCondition: Rule = [
   (value) => {
-    if (!is.object[0](value)) return false;
+    if (!conforms(value, is.object)) return false;
     const condition = value as { readonly ifAbsent?: unknown; readonly ifEtag?: unknown };
     if ('ifAbsent' in condition) return condition.ifAbsent === true && condition.ifEtag === undefined;
-    return is.nonEmptyString[0](condition.ifEtag);
+    return conforms(condition.ifEtag, is.nonEmptyString);
   },
   '{ ifAbsent: true }, or { ifEtag } with the etag of an object',
 ];

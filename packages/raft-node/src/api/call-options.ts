@@ -1,4 +1,4 @@
-import { checkFields, checkResult, is, type Rule, warnOnce } from '@streambus/runtime';
+import { checkFields, checkResult, conforms, is, type Rule, warnOnce } from '@streambus/runtime';
 
 export const optionalSignal: Rule = is.optional(is.signal);
 
@@ -10,7 +10,7 @@ export function signalOf(
   if (options === undefined) return undefined;
   checkFields(what, options, { signal: optionalSignal });
   // The store and the messenger take `timeoutMs`. Here it would leave the call without a limit.
-  if (options.signal === undefined && (is.signal[0](options) || Reflect.get(options, 'timeoutMs') !== undefined))
+  if (options.signal === undefined && (conforms(options, is.signal) || Reflect.get(options, 'timeoutMs') !== undefined))
     warnOnce(
       `${what} ignores its options, and waits without a limit; pass { signal: AbortSignal.timeout(ms) }`,
       'SB_RAFT_TIMEOUT_IGNORED',

@@ -1,5 +1,5 @@
 import { EntryType, type LogIndex, type Message } from '@streambus/raft';
-import { assert, type Deferred, defer } from '@streambus/runtime';
+import { assert, type Deferred } from '@streambus/runtime';
 import type { DiskWatch } from '../election/disk-watch.ts';
 
 /** Entries that may be applied and not stored. Further ones wait for the disk. */
@@ -54,7 +54,7 @@ export class ApplyGate {
   untilStored(index: LogIndex): Promise<boolean> | undefined {
     if (this.#isStored(index)) return undefined;
     assert(this.#waiter === undefined, 'two snapshots wait for the disk');
-    this.#waiter = { index, isStored: defer() };
+    this.#waiter = { index, isStored: Promise.withResolvers() };
     return this.#waiter.isStored.promise;
   }
 

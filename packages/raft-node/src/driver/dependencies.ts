@@ -1,4 +1,12 @@
-import { defineOptions, is, type Logger, type OptionsReader, type Rule, silentLogger } from '@streambus/runtime';
+import {
+  conforms,
+  defineOptions,
+  is,
+  type Logger,
+  type OptionsReader,
+  type Rule,
+  silentLogger,
+} from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { RaftNodeObserver } from '../api/observer.ts';
 import type { RaftNetwork, RaftNodeDependencies } from '../api/raft-node.ts';
@@ -22,7 +30,7 @@ const restoreMethods = ['restore', 'beginRestore'];
 
 export const stateMachineRule: Rule = [
   (value) =>
-    is.withMethods('', 'apply', 'snapshot')[0](value) &&
+    conforms(value, is.withMethods('', 'apply', 'snapshot')) &&
     restoreMethods.every((name) => isOptionalFunction(field(value, name))) &&
     ['isPersistent', 'hasImmutableSnapshots'].every((name) => isOptionalBoolean(field(value, name))) &&
     restoreMethods.some((name) => field(value, name) !== undefined),
@@ -30,15 +38,15 @@ export const stateMachineRule: Rule = [
 ];
 
 export const observerRule: Rule = [
-  (value) => is.object[0](value) && observerMethods.every((name) => isOptionalFunction(field(value, name))),
+  (value) => conforms(value, is.object) && observerMethods.every((name) => isOptionalFunction(field(value, name))),
   `an object whose ${observerMethods.join(', ')} are functions or missing`,
 ];
 
 /** Without types it is easy to pass the runtime's `network` (its sockets) here. */
 export const networkRule: Rule = [
   (value) =>
-    is.withMethods('', 'send', 'receive', 'subscribe', 'connectedPeers')[0](field(value, 'transport')) &&
-    is.object[0](field(field(value, 'channels'), 'introduction')),
+    conforms(field(value, 'transport'), is.withMethods('', 'send', 'receive', 'subscribe', 'connectedPeers')) &&
+    conforms(field(field(value, 'channels'), 'introduction'), is.object),
   '{ transport, channels }: a transport of @streambus/transport, and createRaftChannels()',
 ];
 

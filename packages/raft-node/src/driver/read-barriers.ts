@@ -1,5 +1,5 @@
 import type { LogIndex, ReadState } from '@streambus/raft';
-import { assert, type Deferred, defer, uvarintBytes, writeUvarint } from '@streambus/runtime';
+import { assert, type Deferred, uvarintBytes, writeUvarint } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
 
 type Reader = Deferred<LogIndex>;
@@ -58,7 +58,7 @@ export class ReadBarriers {
   async wait(signal: AbortSignal | undefined): Promise<LogIndex> {
     if (signal?.aborted) throw aborted(signal);
     this.#requireCapacity();
-    const reader = defer<LogIndex>();
+    const reader = Promise.withResolvers<LogIndex>();
     const onAbort = (): void => {
       this.#drop(reader);
       reader.reject(aborted(signal as AbortSignal));

@@ -1,9 +1,9 @@
 import {
   assert,
   type Deferred,
-  defer,
   delay,
   fallbackTo,
+  onAbort,
   replaceFile,
   reportIfProgrammingError,
   type TlsCredentials,
@@ -45,9 +45,9 @@ export class Enrollment implements StartGate {
   /** Exists from the admission to the promotion, so that a restart resumes the one and undoes no later demotion. */
   readonly #markerPath: string;
   readonly #stopped = new AbortController();
-  readonly #foundEmpty = defer<void>();
+  readonly #foundEmpty = Promise.withResolvers<void>();
   /** Resolves when this node listens, or with undefined when it stops before that. */
-  readonly #listening = defer<Pick<AskPeersOptions, 'address' | 'outsiders'> | undefined>();
+  readonly #listening = Promise.withResolvers<Pick<AskPeersOptions, 'address' | 'outsiders'> | undefined>();
   readonly #waiters = new Set<Deferred<void>>();
   #waiting: { readonly proposals: PendingProposals; readonly stopTicker: StopTicker } | undefined;
   #storage: OpenedStorage | 'empty' | undefined;
@@ -160,17 +160,16 @@ export class Enrollment implements StartGate {
       const message = `${maxWaitingReads} calls are waiting (maxWaitingReads); ${this.problem}`;
       throw new RaftNodeError('RAFT_NODE_QUEUE_FULL', message, { retriable: true });
     }
-    const waiter = defer<void>();
-    const onAbort = (): void =>
-      waiter.reject(new RaftNodeError('RAFT_NODE_ABORTED', `aborted; ${this.problem}`, { cause: signal?.reason }));
-    if (signal?.aborted) onAbort();
-    signal?.addEventListener('abort', onAbort, { once: true });
+    const waiter = Promise.withResolvers<void>();
+    const stopListening = onAbort(signal, () =>
+      waiter.reject(new RaftNodeError('RAFT_NODE_ABORTED', `aborted; ${this.problem}`, { cause: signal?.reason })),
+    );
     this.#waiters.add(waiter);
     try {
       await waiter.promise;
     } finally {
       this.#waiters.delete(waiter);
-      signal?.removeEventListener('abort', onAbort);
+      stopListening();
     }
   }
 

@@ -1,5 +1,5 @@
 import { getEventListeners } from 'node:events';
-import { type Deferred, defer } from '@streambus/runtime';
+import type { Deferred } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { showError, watch } from '../../test/fixtures/values.ts';
@@ -20,13 +20,13 @@ async function rig(options: WhileLeaderOptions = {}) {
       return () => listeners.delete(listener);
     },
     readBarrier: ({ signal }: Leadership) => {
-      barriers.unshift({ ...defer<void>(), signal });
+      barriers.unshift({ ...Promise.withResolvers<void>(), signal });
       return barriers[0]?.promise;
     },
-    waitFor: () => defer().promise,
+    waitFor: () => Promise.withResolvers().promise,
   };
   const task = (leadership: Leadership) => {
-    runs.unshift({ ...defer<void>(), ...leadership });
+    runs.unshift({ ...Promise.withResolvers<void>(), ...leadership });
     return runs[0]?.promise;
   };
   const call = watch(whileLeader(node as unknown as LeadershipSource, task, options, { clock }));
@@ -103,7 +103,7 @@ it.each([
 });
 
 it('a task does not run again before onError has ended, whose error ends the leadership', async () => {
-  const handling = defer<void>();
+  const handling = Promise.withResolvers<void>();
   const { clock, call, barriers, runs, end } = await rig({ onError: () => handling.promise });
   await end(barriers);
   await end(runs, full);

@@ -1,5 +1,5 @@
 import type { Term } from '@streambus/raft';
-import { type Clock, checkArgument, checkFields, type Deferred, defer, delay, is, isError } from '@streambus/runtime';
+import { type Clock, checkArgument, checkFields, type Deferred, delay, is, isError } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { optionalSignal } from '../api/call-options.ts';
 import type { RaftNode } from '../api/raft-node.ts';
@@ -123,7 +123,7 @@ class LeaderTerms {
   readonly #signal: AbortSignal | undefined;
   readonly #unsubscribe: () => void;
   #current: { readonly term: Term; readonly ending: AbortController } | undefined;
-  #changed: Deferred<void> = defer();
+  #changed: Deferred<void> = Promise.withResolvers();
 
   constructor(node: LeadershipSource, signal: AbortSignal | undefined) {
     this.#node = node;
@@ -137,7 +137,7 @@ class LeaderTerms {
   /** Waits for the next term; undefined if there will be none. @throws RaftNodeError the failure of the node */
   async next(): Promise<Leadership | undefined> {
     for (;;) {
-      this.#changed = defer();
+      this.#changed = Promise.withResolvers();
       const { phase, failure, role, term } = this.#node.status();
       if (this.#signal?.aborted) return undefined;
       if (failure !== undefined) throw failure;

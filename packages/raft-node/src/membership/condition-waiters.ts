@@ -1,4 +1,4 @@
-import { type Deferred, defer, toError } from '@streambus/runtime';
+import { type Deferred, onAbort, toError } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
 
 export interface Condition {
@@ -21,15 +21,14 @@ export class ConditionWaiters {
   async wait(condition: Condition, signal: AbortSignal | undefined): Promise<void> {
     if (condition.isMet()) return;
     if (signal?.aborted) throw aborted(signal);
-    const waiter: Waiter = { condition, met: defer(), ticks: 0 };
-    const onAbort = (): void => waiter.met.reject(aborted(signal as AbortSignal));
-    signal?.addEventListener('abort', onAbort, { once: true });
+    const waiter: Waiter = { condition, met: Promise.withResolvers(), ticks: 0 };
+    const stopListening = onAbort(signal, () => waiter.met.reject(aborted(signal as AbortSignal)));
     this.#waiters.add(waiter);
     try {
       await waiter.met.promise;
     } finally {
       this.#waiters.delete(waiter);
-      signal?.removeEventListener('abort', onAbort);
+      stopListening();
     }
   }
 

@@ -1,4 +1,4 @@
-import { is, isJsonObject } from '@streambus/runtime';
+import { conforms, is, isJsonObject } from '@streambus/runtime';
 import type { AnyChannel, Peer } from '@streambus/transport';
 import { ProvisionalPeers } from './provisional-peers.ts';
 
@@ -52,5 +52,5 @@ export function addressExchangeOf(node: object): AddressExchange {
 const [isId] = is.integer();
 
 export function isPeer(value: unknown): value is Peer {
-  return isJsonObject(value) && isId(value['id']) && is.address[0](value['address']);
+  return isJsonObject(value) && isId(value['id']) && conforms(value['address'], is.address);
 }

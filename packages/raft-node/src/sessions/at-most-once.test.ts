@@ -1,6 +1,6 @@
 import { getEventListeners } from 'node:events';
 import { logIndex } from '@streambus/raft';
-import { type Deferred, defer } from '@streambus/runtime';
+import type { Deferred } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { entry, showError, watch } from '../../test/fixtures/values.ts';
@@ -36,7 +36,7 @@ function rig() {
       maxOutstanding,
       close: async () => {},
       async propose(stamp, data) {
-        const ended = defer<void>();
+        const ended = Promise.withResolvers<void>();
         attempts.push({ text: decode(data), stamp, ended });
         await ended.promise;
         return { data, index: logIndex(1) };
@@ -231,7 +231,7 @@ describe('a prepared proposal', () => {
   it('stops waiting for the session of another caller when its signal aborts', async () => {
     const { shared, openings, clock } = rig();
     const abort = new AbortController();
-    openings.push(defer<void>().promise);
+    openings.push(Promise.withResolvers<void>().promise);
     const calls = [{}, { signal: abort.signal }].map((options) => watch(shared.prepare(encode('a'), options)));
     abort.abort();
     await clock.settle();

@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, defer, type Timer, toError } from '@streambus/runtime';
+import { type Clock, type Deferred, type Timer, toError } from '@streambus/runtime';
 import type { Session, SessionProposal, SessionStamp } from '../api/session.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import { maxOutstanding, type SharedSession } from './shared-session.ts';
@@ -62,7 +62,7 @@ export class OnceProposer {
       number: this.#nextNumber++,
       data,
       signal,
-      result: defer(),
+      result: Promise.withResolvers(),
       prepared: undefined,
       hasMoved: false,
       lastError: undefined,

@@ -1,5 +1,5 @@
 import type { Entry } from '@streambus/raft';
-import { checkResult, is, isObject, isPromise, type Rule, toError, warnOnce } from '@streambus/runtime';
+import { checkResult, conforms, is, isObject, isPromise, type Rule, toError, warnOnce } from '@streambus/runtime';
 import { synchronous } from '../api/call-options.ts';
 import type { AppliedEntry, StateMachine, StateMachineRestore, StateMachineSnapshot } from '../api/state-machine.ts';
 import { joined } from '../bytes/joined.ts';
@@ -23,7 +23,7 @@ const maxEagerPieces = 10_000;
 
 /** The pieces of an iterable are checked as they are read. */
 export const snapshotRule: Rule = [
-  (value) => is.bytes[0](value) || (isObject(value) && !ArrayBuffer.isView(value) && Symbol.iterator in value),
+  (value) => conforms(value, is.bytes) || (isObject(value) && !ArrayBuffer.isView(value) && Symbol.iterator in value),
   'a Uint8Array, or an iterable of them',
 ];
 
@@ -70,7 +70,7 @@ export class SessionedStateMachine {
   #apply(entry: AppliedEntry, needsBytes: boolean): Uint8Array {
     const result = this.#stateMachine.apply(entry) ?? emptyResult;
     // A string would be taken for a refusal of the session, and a promise means that the entry is not applied yet.
-    if (!needsBytes && !is.bytes[0](result) && typeof result !== 'string' && !isPromise(result)) {
+    if (!needsBytes && !conforms(result, is.bytes) && typeof result !== 'string' && !isPromise(result)) {
       warnOnce(
         'stateMachine.apply has returned a value that is not bytes, which fails the node with sessions, proposeOnce or strict',
         'SB_RAFT_RESULT_NOT_BYTES',

@@ -1,5 +1,5 @@
 import { createConfState, logIndex, term } from '@streambus/raft';
-import { type Clock, DiskError, defer } from '@streambus/runtime';
+import { type Clock, DiskError } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { watch } from '../../test/fixtures/values.ts';
@@ -178,7 +178,7 @@ describe('a requested snapshot', () => {
     'resolves when it is durable, and a later request gets the next one (overtaken: %s)',
     async (isOvertaken) => {
       const { snapshotter, state, apply, saved, durable } = rig();
-      const disk = defer<void>();
+      const disk = Promise.withResolvers<void>();
       Object.assign(state, { disk: disk.promise, isOvertaken });
       const calls = [101, 102, 103].map((index) => {
         const call = watch(snapshotter.request());

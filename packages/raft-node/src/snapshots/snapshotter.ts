@@ -2,7 +2,6 @@ import type { LogIndex, SnapshotMetadata } from '@streambus/raft';
 import {
   type Clock,
   type Deferred,
-  defer,
   fallbackTo,
   reportIfProgrammingError,
   StreamBusError,
@@ -81,7 +80,7 @@ export class Snapshotter {
 
   /** Requests a snapshot. It is taken at the next {@link onApplied}. */
   request(): Promise<LogIndex> {
-    this.#wanted ??= defer();
+    this.#wanted ??= Promise.withResolvers();
     return this.#wanted.promise;
   }
 

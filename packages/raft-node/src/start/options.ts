@@ -1,4 +1,4 @@
-import { defineOptions, is, type Network, type OptionsReader, type Rule, type Tls } from '@streambus/runtime';
+import { conforms, defineOptions, is, type Network, type OptionsReader, type Rule, type Tls } from '@streambus/runtime';
 import type { AnyChannel, TransportTlsOptions } from '@streambus/transport';
 import * as z from 'zod/mini';
 import type { RaftNodeObserver } from '../api/observer.ts';
@@ -23,7 +23,7 @@ export interface StartSettings extends CommonSettings, Required<Pick<StartRaftNo
 /** The transport checks the rest. The prefix is reserved, so that a later version can add channels. */
 export const channelRule: Rule = [
   (value) =>
-    is.object[0](value) && 'codec' in (value as object) && !`${(value as AnyChannel).name}`.startsWith('raft.'),
+    conforms(value, is.object) && 'codec' in (value as object) && !`${(value as AnyChannel).name}`.startsWith('raft.'),
   'a result of defineRequest or defineChannel whose name does not begin with "raft."',
 ];
 

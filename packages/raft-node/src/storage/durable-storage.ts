@@ -13,7 +13,6 @@ import {
   type Clock,
   type Disk,
   type DiskLock,
-  defer,
   type Logger,
   reportIfProgrammingError,
   StreamBusError,
@@ -170,7 +169,7 @@ export class DurableStorage implements ReplicaStorage {
     }
     const last = this.#waiting.at(-1);
     if (last === undefined) return;
-    const { promise, resolve } = defer<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     last.onDurable.push(resolve);
     this.#commitWaiters.add(resolve);
     this.#handOver();

@@ -1,6 +1,7 @@
 import { createConfState, emptyHardState, logIndex, type MemberAddresses, nodeId, term } from '@streambus/raft';
 import {
   type Clock,
+  conforms,
   type Disk,
   defineOptions,
   directoryOf,
@@ -45,7 +46,8 @@ export interface FoundClusterDependencies {
   readonly logger?: Logger;
 }
 
-const isState = (value: unknown): boolean => (Array.isArray(value) ? value.every(is.bytes[0]) : snapshotRule[0](value));
+const isState = (value: unknown): boolean =>
+  Array.isArray(value) ? value.every((each) => conforms(each, is.bytes)) : conforms(value, snapshotRule);
 
 const readOptions: OptionsReader<
   FoundClusterOptions,

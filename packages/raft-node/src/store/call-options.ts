@@ -1,4 +1,4 @@
-import { type Clock, checkArgument, is, type Rule } from '@streambus/runtime';
+import { type Clock, checkArgument, conforms, is, type Rule, withDeadline } from '@streambus/runtime';
 import { optionalSignal } from '../api/call-options.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import type { StoreCallOptions } from './api.ts';
@@ -19,7 +19,7 @@ export const exportRules: Readonly<Record<string, Rule>> = { ...callRules, local
 /** An ignored option could leave a call waiting forever, so unknown ones are refused. @throws TypeError */
 export function checkOptions(call: string, options: unknown, rules: Readonly<Record<string, Rule>>): void {
   if (options === undefined) return;
-  if (is.signal[0](options)) throw new TypeError(`the options of ${call} are an AbortSignal; pass { signal }`);
+  if (conforms(options, is.signal)) throw new TypeError(`the options of ${call} are an AbortSignal; pass { signal }`);
   checkArgument(`options of ${call}`, options, is.object);
   for (const [name, rule] of Object.entries(rules))
     checkArgument(`${name} of ${call}`, Reflect.get(options as object, name), rule);
@@ -30,18 +30,17 @@ export function checkOptions(call: string, options: unknown, rules: Readonly<Rec
 }
 
 /** Runs a call with one signal that stands for both options. */
-export function withDeadline<Result>(
+export function withCallOptions<Result>(
   clock: Clock,
   { signal, timeoutMs = Number.POSITIVE_INFINITY }: StoreCallOptions = {},
   run: (wait: Wait) => Promise<Result>,
 ): Promise<Result> {
   if (timeoutMs === Number.POSITIVE_INFINITY || signal?.aborted) return run(signal === undefined ? {} : { signal });
-  const controller = new AbortController();
   let timeout: DOMException | undefined;
-  const timer = clock.setTimer(timeoutMs, () => {
+  const timeoutError = (): Error => {
     timeout = new DOMException(`${timeoutMs} ms (timeoutMs) have passed`, 'TimeoutError');
-    controller.abort(timeout);
-  });
+    return timeout;
+  };
   const nameTimeout = (thrown: unknown): never => {
     if (timeout === undefined || !(thrown instanceof RaftNodeError) || thrown.cause !== timeout) throw thrown;
     const { code, message, retriable, outcome, cause } = thrown;
@@ -51,12 +50,5 @@ export function withDeadline<Result>(
       cause,
     });
   };
-  const onAbort = (): void => controller.abort(signal?.reason);
-  signal?.addEventListener('abort', onAbort);
-  return run({ signal: controller.signal })
-    .catch(nameTimeout)
-    .finally(() => {
-      timer.cancel();
-      signal?.removeEventListener('abort', onAbort);
-    });
+  return withDeadline((ended) => run({ signal: ended }), { clock, timeoutMs, timeoutError, signal }).catch(nameTimeout);
 }

@@ -25,6 +25,6 @@ export function beforeWriting<Result>(wait: Promise<Result>): Promise<Result> {
   });
 }
 
-function aborted(cause: unknown): RaftNodeError {
+export function aborted(cause: unknown): RaftNodeError {
   return new RaftNodeError('RAFT_NODE_ABORTED', 'the call was aborted, and has written nothing', { cause });
 }

@@ -1,8 +1,8 @@
-import { type Clock, type Deferred, defer, fallbackTo, is, isObject } from '@streambus/runtime';
+import { type Clock, type Deferred, fallbackTo, is, isObject } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
 import { chooseHeir } from '../membership/membership-changes.ts';
 import type { StoreStopOptions } from './api.ts';
-import { checkOptions, withDeadline } from './call-options.ts';
+import { checkOptions, withCallOptions } from './call-options.ts';
 import { abortable, type Wait } from './calls.ts';
 
 const stopRules = { drainMs: is.optional(is.number(0)) };
@@ -42,8 +42,8 @@ export class Drain {
   }
 
   async #drain(timeoutMs: number): Promise<void> {
-    const finishing = withDeadline(this.#clock, { timeoutMs }, async (wait) => {
-      this.#idle = defer();
+    const finishing = withCallOptions(this.#clock, { timeoutMs }, async (wait) => {
+      this.#idle = Promise.withResolvers();
       if (this.#calls > 0) await abortable(this.#idle.promise, wait);
       await handOver(this.#node, wait);
     });

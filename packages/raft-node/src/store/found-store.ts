@@ -1,4 +1,4 @@
-import { defineOptions, is, isObject, type OptionsReader, type Rule } from '@streambus/runtime';
+import { conforms, defineOptions, is, isObject, type OptionsReader, type Rule } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { commonFields } from '../driver/settings.ts';
 import { invalidOptions } from '../errors/errors.ts';
@@ -28,8 +28,8 @@ export interface FoundStoreOptions {
 const stateRule: Rule = [
   (value) =>
     Array.isArray(value)
-      ? value.every(is.bytes[0])
-      : is.bytes[0](value) ||
+      ? value.every((each) => conforms(each, is.bytes))
+      : conforms(value, is.bytes) ||
         (isObject(value) && !ArrayBuffer.isView(value) && (Symbol.iterator in value || Symbol.asyncIterator in value)),
   'a Uint8Array, or an iterable or stream of them',
 ];

@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, defer } from '@streambus/runtime';
+import type { Clock, Deferred } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
 import { IndexedTable } from './indexed-table.ts';
 import type { Indexes } from './lookup.ts';
@@ -62,7 +62,7 @@ export class Indexer {
       this.#work();
       if (this.#changed.size === 0) return undefined;
       const passes = new Map(Array.from(this.#changed, (table) => [table, table.finishedPasses + awaitedPasses]));
-      this.#backlog = { passes, done: defer() };
+      this.#backlog = { passes, done: Promise.withResolvers() };
       this.#schedule();
     }
     return this.#backlog?.done.promise;

@@ -1,7 +1,7 @@
 import { type Clock, type Timer, toError } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
 import { RaftNodeError } from '../errors/errors.ts';
-import { withDeadline } from './call-options.ts';
+import { withCallOptions } from './call-options.ts';
 
 /** A silent leader is replaced within two election timeouts, and a watch should outlast that. */
 const deadlineElectionTimeouts = 3;
@@ -31,7 +31,7 @@ export class LeaderProbe {
   async check(): Promise<Error | undefined> {
     const timeoutMs = deadlineElectionTimeouts * this.#electionTimeoutMs;
     try {
-      await withDeadline(this.#clock, { timeoutMs }, (wait) => this.#node.readBarrier(wait));
+      await withCallOptions(this.#clock, { timeoutMs }, (wait) => this.#node.readBarrier(wait));
       this.#failure = undefined;
       return undefined;
     } catch (cause) {

@@ -1,4 +1,4 @@
-import { checkArgument, is, isObject, type Rule, sortedMapRange } from '@streambus/runtime';
+import { checkArgument, conforms, is, isObject, type Rule, sortedMapRange } from '@streambus/runtime';
 import type { IndexRange, ListOptions, LookupOptions, Row } from './api.ts';
 import { checkOptions } from './call-options.ts';
 import { lookupMarker } from './condition.ts';
@@ -29,7 +29,7 @@ type Options = ListOptions & LookupOptions;
 const optionalValue = is.optional(indexValueRule);
 const rangeRules = { prefix: is.optional(is.string), from: optionalValue, after: optionalValue, before: optionalValue };
 const rowRule: Rule = [
-  (row) => isObject(row) && keyRule[0](Reflect.get(row, 'key')) && 'value' in row,
+  (row) => isObject(row) && conforms(Reflect.get(row, 'key'), keyRule) && 'value' in row,
   'the last row of the previous page',
 ];
 const lookupRules = {

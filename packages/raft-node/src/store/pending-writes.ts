@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { abortable, type Wait } from './calls.ts';
 import type { AttemptId } from './condition.ts';
 import { digestOf } from './digest.ts';
@@ -39,7 +38,7 @@ export class PendingAttempt {
 
 /** @param attempts - distinct, and none has ended yet */
 export async function allEnded(attempts: readonly PendingAttempt[], wait: Wait): Promise<void> {
-  const { promise, resolve } = defer<void>();
+  const { promise, resolve } = Promise.withResolvers<void>();
   let left = attempts.length;
   const onEnded = (): void => {
     if (--left === 0) resolve();

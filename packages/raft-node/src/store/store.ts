@@ -1,7 +1,7 @@
 import type { Clock } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
 import type { Store, StoreCallOptions, StoreStopOptions, StoreTableOptions, StoreView, Transaction } from './api.ts';
-import { callRules, checkOptions, exportRules, watchRules, withDeadline } from './call-options.ts';
+import { callRules, checkOptions, exportRules, watchRules, withCallOptions } from './call-options.ts';
 import { abortable, beforeWriting, type Wait } from './calls.ts';
 import { Drain } from './drain.ts';
 import { startExpiry } from './expiry.ts';
@@ -40,7 +40,7 @@ export function createStore<Node extends RaftNode>(
   let isInTransaction = false;
 
   function call<Result>(options: StoreCallOptions | undefined, run: (wait: Wait) => Promise<Result>): Promise<Result> {
-    return withDeadline(clock, options, (wait) => drain.track(wait, () => run(wait)));
+    return withCallOptions(clock, options, (wait) => drain.track(wait, () => run(wait)));
   }
 
   /** A read that bypasses `tx` is not checked for conflicts, and a nested write would be repeated with each run. */

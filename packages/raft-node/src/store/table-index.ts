@@ -1,4 +1,4 @@
-import { checkResult, is, isObject, type Rule, toError } from '@streambus/runtime';
+import { checkResult, conforms, is, isObject, type Rule, toError } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
 import { encodeValue, failedTag, type IndexValue, indexValueRule, keyOfEntry } from './index-entry.ts';
 
@@ -6,13 +6,16 @@ import { encodeValue, failedTag, type IndexValue, indexValueRule, keyOfEntry } f
 export type TableIndexes<Value> = Readonly<Record<string, (row: Value) => IndexValue | undefined | null>>;
 
 export const rowFunctionRule: Rule = [
-  (value) => is.function[0](value) && !(Symbol.toStringTag in (value as object)),
+  (value) => conforms(value, is.function) && !(Symbol.toStringTag in (value as object)),
   'a synchronous function',
 ];
 
 /** An array or a Map would pass for an object without indexes. */
 export const indexesRule: Rule = [
-  (value) => isObject(value) && !(Symbol.iterator in value) && Object.values(value).every(rowFunctionRule[0]),
+  (value) =>
+    isObject(value) &&
+    !(Symbol.iterator in value) &&
+    Object.values(value).every((each) => conforms(each, rowFunctionRule)),
   'an object of synchronous functions by name',
 ];
 

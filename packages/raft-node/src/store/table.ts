@@ -1,4 +1,13 @@
-import { checkArgument, defineOptions, is, isObject, type OptionsReader, type Rule, toError } from '@streambus/runtime';
+import {
+  checkArgument,
+  conforms,
+  defineOptions,
+  is,
+  isObject,
+  type OptionsReader,
+  type Rule,
+  toError,
+} from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { invalidOptions, RaftNodeError } from '../errors/errors.ts';
 import type { IndexValue } from './index-entry.ts';
@@ -62,7 +71,10 @@ const readOptions: OptionsReader<IndexedTableOptions<unknown>> = defineOptions(
   'defineTable',
   () =>
     z.strictObject({
-      name: z.custom<string>((name) => name !== '' && keyRule[0](name), 'a non-empty string without lone surrogates'),
+      name: z.custom<string>(
+        (name) => name !== '' && conforms(name, keyRule),
+        'a non-empty string without lone surrogates',
+      ),
       schema: z.optional(z.custom<TableSchema<unknown>>(...schemaRule)),
       codec: z.optional(z.custom<TableCodec<unknown>>(...is.withMethods('a codec', 'encode', 'decode'))),
       indexes: z.optional(z.custom<TableIndexes<unknown>>(...indexesRule)),
@@ -161,7 +173,7 @@ export function definitionOf(table: Table<unknown, never>): DefinedTable {
 
 /** Checks the options of a store for indexes and expiry. @throws RaftNodeError `RAFT_NODE_OPTIONS_INVALID` */
 export function checkTableSettings(what: string, tables: unknown = [], expiryGraceMs: unknown = 0): void {
-  if (!Array.isArray(tables) || !Array.from(tables).every(tableRule[0]))
+  if (!Array.isArray(tables) || !Array.from(tables).every((each) => conforms(each, tableRule)))
     throw invalidOptions(`tables of ${what} must be an array of results of defineTable`);
   const names = tables.map(({ name }: DefinedTable) => name);
   const repeated = names.find((name, at) => names.indexOf(name) < at);

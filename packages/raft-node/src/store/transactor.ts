@@ -1,9 +1,9 @@
-import { type Clock, fallbackTo } from '@streambus/runtime';
+import { type Clock, fallbackTo, Semaphore } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import { maxOutstanding } from '../sessions/shared-session.ts';
 import type { Transaction } from './api.ts';
-import { abortable, beforeWriting, throwIfAborted, type Wait } from './calls.ts';
+import { abortable, aborted, beforeWriting, throwIfAborted, type Wait } from './calls.ts';
 import { Claims } from './claims.ts';
 import { lookedUpTables, withCondition, withWholeTables } from './condition.ts';
 import { digestOf } from './digest.ts';
@@ -13,7 +13,6 @@ import type { Indexer } from './indexer.ts';
 import { allEnded, type PendingAttempt, PendingWrites } from './pending-writes.ts';
 import { Quota } from './quota.ts';
 import { type Rows, rowsOf } from './rows.ts';
-import { Slots } from './slots.ts';
 import { isCommitted, type StoreMachine } from './store-machine.ts';
 import { type Draft, runTransaction } from './transaction.ts';
 
@@ -56,7 +55,7 @@ export class Transactor {
   readonly #claims: Claims;
   readonly #pending = new PendingWrites();
   /** More could not be in the log at once, and one conflict would make all of them run again. */
-  readonly #slots = new Slots(maxOutstanding);
+  readonly #slots = new Semaphore(maxOutstanding);
   readonly #quota: Quota | undefined;
   readonly #erasures: ErasureWarning;
   #lastId = 0;
@@ -75,11 +74,12 @@ export class Transactor {
   }
 
   get calls(): { readonly runningTransactions: number; readonly waitingTransactions: number } {
-    return { runningTransactions: maxOutstanding - this.#slots.free, waitingTransactions: this.#slots.waiting };
+    return { runningTransactions: this.#slots.held, waitingTransactions: this.#slots.waiting };
   }
 
   async transact<Result>(run: (tx: Transaction) => Result, wait: Wait): Promise<Result> {
-    if (!this.#slots.tryTake()) await this.#slots.take(wait);
+    if (!this.#slots.tryAcquire())
+      await this.#slots.acquire(wait.signal)?.catch((reason) => Promise.reject(aborted(reason)));
     const id = ++this.#lastId;
     const call: Call<Result> = {
       id,

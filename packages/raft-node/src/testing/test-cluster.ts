@@ -4,7 +4,6 @@ import {
   checkArgument,
   checkResult,
   type Deferred,
-  defer,
   delay,
   is,
   type Logger,
@@ -115,7 +114,7 @@ class Gate {
 
   /** @returns a function that opens it again */
   close(): () => void {
-    const closed = defer<void>();
+    const closed = Promise.withResolvers<void>();
     this.#closed = closed;
     return () => {
       this.#closed = undefined;

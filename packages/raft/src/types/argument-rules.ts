@@ -1,4 +1,4 @@
-import { is, isObject, isUint8Array, type Rule, showValue } from '@streambus/runtime';
+import { conforms, is, isObject, isUint8Array, type Rule, showValue } from '@streambus/runtime';
 
 /*
  * The shapes of arguments. They are checked on every call, so each test is a few comparisons. Whether the values fit
@@ -26,7 +26,7 @@ function isEntryList(value: unknown): boolean {
   return true;
 }
 
-const isAddresses = objectWith((addresses) => Object.values(addresses).every(is.string[0]));
+const isAddresses = objectWith((addresses) => Object.values(addresses).every((each) => conforms(each, is.string)));
 
 const isConfState = objectWith(
   ({ voters, learners, votersOutgoing, learnersNext, autoLeave, addresses }) =>
@@ -119,14 +119,15 @@ const fieldRules = new Map<Rule, Readonly<Record<string, Rule>>>([
 
 /** As `checkArgument`, but the error also names the element or field that breaks the rule. */
 export function checkShape(name: string, value: unknown, rule: Rule): void {
-  if (rule[0](value)) return;
+  if (conforms(value, rule)) return;
   const cause = faultInParts(name, value, rule);
   throw new TypeError(`${describeFault(name, value, rule)}${cause === undefined ? '' : `. ${cause}`}`);
 }
 
 function faultInParts(name: string, value: unknown, rule: Rule): string | undefined {
   for (const [partName, part, partRule] of partsOf(name, value, rule)) {
-    if (!partRule[0](part)) return faultInParts(partName, part, partRule) ?? describeFault(partName, part, partRule);
+    if (!conforms(part, partRule))
+      return faultInParts(partName, part, partRule) ?? describeFault(partName, part, partRule);
   }
   return undefined;
 }

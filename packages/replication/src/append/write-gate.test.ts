@@ -1,5 +1,5 @@
 import { type Log, LogError } from '@streambus/log';
-import { type Deferred, defer } from '@streambus/runtime';
+import type { Deferred } from '@streambus/runtime';
 import { createManualClock, createRecordingLogger } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import type { PartitionState } from '../state/partition-state.ts';
@@ -13,7 +13,7 @@ function setUp() {
   let running: Deferred<void> | undefined;
   const run = (step: string): Promise<void> => {
     steps.push(step);
-    running = defer();
+    running = Promise.withResolvers();
     return running.promise;
   };
   const partitionState = {

@@ -1,5 +1,5 @@
 import { errorCodes, type FetchRequestInput, type FetchResponse, type FetchResponseInput } from '@streambus/kafka';
-import { type Deferred, defer } from '@streambus/runtime';
+import type { Deferred } from '@streambus/runtime';
 import { createManualClock, createRecordingLogger } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { receivedResponse } from '../../test/cluster/wire.ts';
@@ -38,7 +38,7 @@ class Follower implements FollowedPartition {
   }
 
   holdDisk(): Deferred<void> {
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     this.disk = disk.promise;
     return disk;
   }
@@ -99,7 +99,7 @@ async function setUp({ streams = false, msPerLook = 0 } = {}) {
     },
   };
   const fetch = (request: FetchRequestInput) => {
-    const response = defer<FetchResponse>();
+    const response = Promise.withResolvers<FetchResponse>();
     requests.push({ request, ...response });
     return response.promise;
   };

@@ -5,7 +5,6 @@ import {
   type Clock,
   checkFields,
   type Deferred,
-  defer,
   defineOptions,
   is,
   type Logger,
@@ -458,7 +457,8 @@ class Fetcher implements ReplicaFetcher {
     const waitMs = this.#backoff.next();
     if (this.#backoff.failures === 5) this.#logger.warn({ reason: message }, 'cannot fetch from the leader; retrying');
     if (this.#stopped) return;
-    const woken = defer<void>();
+    const woken = Promise.withResolvers<void>();
+    // biome-ignore lint/plugin: this runs between fetches, and needs no further promise.
     const timer = this.#clock.setTimer(waitMs, () => woken.resolve());
     this.#sleep = woken;
     await woken.promise;
@@ -498,7 +498,7 @@ class Fetcher implements ReplicaFetcher {
 
   async #whenWoken(): Promise<void> {
     if (this.#stopped) return;
-    this.#sleep = defer<void>();
+    this.#sleep = Promise.withResolvers<void>();
     await this.#sleep.promise;
     this.#sleep = undefined;
   }

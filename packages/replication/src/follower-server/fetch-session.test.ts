@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { FetchSession, type ResponseBuilder, type ServedPartition } from './fetch-session.ts';
 
@@ -11,7 +10,7 @@ function told({ responses }: ResponseBuilder): readonly unknown[] {
 }
 
 it('tells a high watermark that rises while records are read from the disk', async () => {
-  const disk = defer<void>();
+  const disk = Promise.withResolvers<void>();
   const rises: (() => void)[] = [];
   const leader = {
     highWatermark: 0,
@@ -54,7 +53,7 @@ it('tells a high watermark that rises while records are read from the disk', asy
 });
 
 it('tells no high watermark before it is known whether the logs agree', async () => {
-  const disk = defer<void>();
+  const disk = Promise.withResolvers<void>();
   const ends = { highWatermark: 9, logStartOffset: 0 };
   const partition = (isInSync: boolean, fetch: () => unknown) => {
     const listens = { onLogEnd: () => () => {}, onHighWatermark: () => () => {} };

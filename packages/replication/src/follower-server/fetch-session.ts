@@ -6,7 +6,7 @@ import {
   type ItemOf,
   zeroUuid,
 } from '@streambus/kafka';
-import { type Clock, type Deferred, defer, isUint8Array, type SendablePiece } from '@streambus/runtime';
+import { type Clock, type Deferred, isUint8Array, type SendablePiece } from '@streambus/runtime';
 import type { PartitionEnds, PartitionFetchAnswer } from '../fetch/partition-fetch.ts';
 import { epochAfter } from '../fetch/session-epoch.ts';
 import type { Partition } from '../partition/partition.ts';
@@ -185,14 +185,15 @@ export class FetchSession {
   /** Resolves when there may be something to send, when {@link wake} is called, or after the timeout. */
   async whenChanged(clock: Clock, timeoutMs: number): Promise<void> {
     if (this.#changed.size > 0 || this.#hasUrgentEnds || this.#catchUp?.isRead === true) return;
-    const late = defer<void>();
+    const late = Promise.withResolvers<void>();
+    // biome-ignore lint/plugin: the timeout must also clear the waiter.
     const timer = clock.setTimer(timeoutMs, () => late.resolve());
     await this.#whenWoken(late.promise);
     timer.cancel();
   }
 
   async #whenWoken(otherwise: Promise<void>): Promise<void> {
-    const waiting = defer<void>();
+    const waiting = Promise.withResolvers<void>();
     this.#waiting = waiting;
     await Promise.race([waiting.promise, otherwise]);
     this.#waiting = undefined;

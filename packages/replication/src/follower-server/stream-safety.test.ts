@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { ScriptedPartition, topicId } from '../../test/scripted-partition.ts';
@@ -87,7 +86,7 @@ describe('the leader of a stream', () => {
 
   it('neither sends a high watermark nor counts progress if the logs diverge', async () => {
     const { first, receive, sent } = setUp();
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     Object.assign(first, { diverges: true, disk: disk.promise });
     await receive({ started: [start(0)] });
     first.raise(2);
@@ -229,7 +228,7 @@ describe('the leader of a stream', () => {
 describe('a disk read for a stream', () => {
   async function reading(options: FollowerServerOptions = {}, isFollowerInSync = true) {
     const bench = setUp(options);
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     Object.assign(bench.first, { disk: disk.promise, logEndOffset: 1, isFollowerInSync });
     const before = await bench.receive({ started: [start(0), start(1)] });
     bench.first.disk = undefined;

@@ -1,11 +1,11 @@
-import { defineOptions, is, type Logger, type OptionsReader } from '@streambus/runtime';
+import { defineOptions, is, type Logger, type OptionsReader, reworded } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { PartitionSettings } from './partition-settings.ts';
 
 const readSettings: OptionsReader<PartitionSettings, unknown> = defineOptions('a partition', () => {
   const amount = z.custom(...is.number());
   // Kafka's -1 would delete every record here.
-  const limit = z.optional(z.custom(is.number()[0], 'a number of at least 0, or undefined for no limit'));
+  const limit = z.optional(z.custom(...reworded(is.number(), 'a number of at least 0, or undefined for no limit')));
   return z.object({
     log: z.custom(...is.object),
     maxMessageBytes: amount,

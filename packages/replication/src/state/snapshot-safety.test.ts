@@ -1,6 +1,6 @@
 import { createCompression, encodeEmptyBatch, encodeTransactionMarker, stampBatch } from '@streambus/kafka';
 import { type Log, openLog } from '@streambus/log';
-import { DiskError, defer, replaceFile } from '@streambus/runtime';
+import { DiskError, replaceFile } from '@streambus/runtime';
 import { createManualClock, createMemoryDisk, createRecordingLogger } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { batches, batchOf, directory, track } from '../../test/controlled-replica.ts';
@@ -210,7 +210,7 @@ describe('the restored state equals the original', () => {
 describe('a snapshot', () => {
   it('is written after its records are durable, and omits those that arrive meanwhile', async () => {
     const bench = await open();
-    const sync = defer<void>();
+    const sync = Promise.withResolvers<void>();
     await bench.appendEpoch(1).clock.settle();
     bench.before = (operation) => (/^sync .*\.log/.test(operation) ? sync.promise : undefined);
     const saving = bench.appendEpoch(2).state.save();
@@ -253,7 +253,7 @@ describe('a snapshot', () => {
     const bench = await (await open()).appendEpoch(1).save();
     const isSaving = held.source.includes('rename');
     if (!isSaving) await bench.clock.until(bench.log.truncateSuffix(2));
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     bench.before = (operation) => (held.test(operation) ? disk.promise : undefined);
     if (isSaving) void bench.state.save();
     const called = track(bench.state[method]());
@@ -355,7 +355,7 @@ describe('a replica whose snapshot is due', () => {
 
   it.each(['close', 'destroy'] as const)('saves it during maintenance, which delays %s', async (method) => {
     const { bench, replica } = await due();
-    const disk = defer<void>();
+    const disk = Promise.withResolvers<void>();
     bench.before = (operation) => (/^rename .*partition-state/.test(operation) ? disk.promise : undefined);
     const maintained = track(replica.maintain());
     await bench.clock.settle();

@@ -1,7 +1,7 @@
 import type { Logger } from '../base/logger.ts';
 import { inputError } from '../base/programming-errors.ts';
 import { isPromise } from '../base/realms.ts';
-import { is, type Rule, showValue } from './rules.ts';
+import { conforms, is, type Rule, showValue } from './rules.ts';
 import { warnOfUnknownKeys } from './unknown-keys.ts';
 
 /**
@@ -10,7 +10,7 @@ import { warnOfUnknownKeys } from './unknown-keys.ts';
  * @throws TypeError that names the argument, its value and what is allowed
  */
 export function checkArgument(name: string, value: unknown, rule: Rule): void {
-  if (!rule[0](value)) throw new TypeError(`${name} is ${showValue(value, name)}; it must be ${rule[1]}`);
+  if (!conforms(value, rule)) throw new TypeError(`${name} is ${showValue(value, name)}; it must be ${rule[1]}`);
 }
 
 /**
@@ -19,7 +19,7 @@ export function checkArgument(name: string, value: unknown, rule: Rule): void {
  * @throws TypeError
  */
 export function checkResult<Result>(callback: string, result: Result, rule: Rule): Result {
-  if (rule[0](result) && !isPromise(result)) return result;
+  if (conforms(result, rule) && !isPromise(result)) return result;
   // The error below reports the mistake. A rejection would also end the process.
   if (isPromise(result)) result.catch(() => {});
   const shown = result === undefined ? 'nothing' : showValue(result, callback);
@@ -39,12 +39,13 @@ export function checkFields<Options extends object>(
   logger?: Pick<Logger, 'warn'>,
   createError: (message: string) => Error = (message) => new TypeError(message),
 ): void {
-  if (!is.object[0](options))
+  if (!conforms(options, is.object))
     throw createError(`the options of ${what} are ${showValue(options, 'secret')}; they must be an object`);
   warnOfUnknownKeys(options, Object.keys(rules), { what, logger, isOpen: true });
   for (const name in rules) {
     const rule = rules[name];
     const value: unknown = Reflect.get(options, name);
-    if (!rule[0](value)) throw createError(`${name} of ${what} is ${showValue(value, name)}; it must be ${rule[1]}`);
+    if (!conforms(value, rule))
+      throw createError(`${name} of ${what} is ${showValue(value, name)}; it must be ${rule[1]}`);
   }
 }

@@ -4,6 +4,16 @@ import { isJsonObject, isObject } from '../base/values.ts';
 /** A test for a value, and the words that complete "it must be". `z.custom(...rule)` makes it a zod schema. */
 export type Rule = readonly [test: (value: unknown) => boolean, allowed: string];
 
+/** Whether a value passes a rule's test. */
+export function conforms(value: unknown, rule: Rule): boolean {
+  return rule[0](value);
+}
+
+/** The same test, with other words for what is allowed. */
+export function reworded([test]: Rule, allowed: string): Rule {
+  return [test, allowed];
+}
+
 function hasMethods(value: unknown, names: readonly string[]): boolean {
   if (!isObject(value) && typeof value !== 'function') return false;
   return names.every((name) => typeof Reflect.get(value, name) === 'function');

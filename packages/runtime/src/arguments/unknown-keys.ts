@@ -1,6 +1,6 @@
 import type { Logger } from '../base/logger.ts';
 import { warnOnce } from '../base/warnings.ts';
-import { is } from './rules.ts';
+import { conforms, is } from './rules.ts';
 
 interface Place {
   /** The call. */
@@ -19,7 +19,7 @@ export function warnOfUnknownKeys(options: object, known: readonly string[], pla
     if (known.includes(key) || Reflect.get(options, key) === undefined) continue;
     if (isOpen && !known.some((name) => resembles(key, name) && Reflect.get(options, name) === undefined)) continue;
     const message = `${what} has no option ${prefix}${key}, and ignores it; ${hintFor(key, known, prefix)}`;
-    if (is.logger[0](logger)) (logger as Logger).warn({ code: 'SB_UNKNOWN_OPTION' }, message);
+    if (conforms(logger, is.logger)) (logger as Logger).warn({ code: 'SB_UNKNOWN_OPTION' }, message);
     else warnOnce(message, 'SB_UNKNOWN_OPTION');
   }
 }

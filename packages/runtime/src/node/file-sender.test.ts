@@ -9,7 +9,6 @@ import type { Connection } from '../ports/network.ts';
 import { ReadOnlyFile } from '../ports/read-only-file.ts';
 import { ConnectionRecorder } from '../testing/compliance/connection-recorder.ts';
 import { createSeededRandom } from '../testing/seeded-random.ts';
-import { defer } from '../tools/waiting.ts';
 import { createNodeDisk } from './node-disk.ts';
 import { createNodeNetwork } from './node-network.ts';
 import { loadedSystemCalls, whenSystemCallsAreLoaded } from './system-calls.ts';
@@ -25,7 +24,7 @@ const canSendFiles = loadedSystemCalls() !== undefined;
 
 async function connected(): Promise<{ readonly sender: Connection; readonly reader: Connection }> {
   const network = createNodeNetwork();
-  const accepted = defer<Connection>();
+  const accepted = Promise.withResolvers<Connection>();
   const listener = await network.listen({ host: '127.0.0.1', port: 0 }, accepted.resolve);
   const reader = await network.connect(listener.address, { timeoutMs: 5000 });
   const sender = await accepted.promise;

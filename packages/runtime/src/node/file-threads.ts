@@ -1,3 +1,5 @@
+import { Semaphore } from '../tools/semaphore.ts';
+
 /** Node's default for UV_THREADPOOL_SIZE. */
 const usualThreads = 4;
 
@@ -11,29 +13,21 @@ const sparedThreads = 2;
  * here.
  */
 export class FileThreads {
-  readonly #maxRunning: number;
-  readonly #waiting: (() => void)[] = [];
-  #running = 0;
+  readonly #threads: Semaphore;
 
   /** @param poolSize - UV_THREADPOOL_SIZE; undefined if it is not set */
   constructor(poolSize: string | undefined) {
     const threads = Number(poolSize ?? usualThreads);
-    this.#maxRunning = threads > usualThreads ? threads - sparedThreads : Number.POSITIVE_INFINITY;
+    this.#threads = new Semaphore(threads > usualThreads ? threads - sparedThreads : Number.POSITIVE_INFINITY);
   }
 
   /** Starts a call as soon as a thread is available; each needs one {@link end}. */
   begin(call: () => void): void {
-    if (this.#running >= this.#maxRunning) {
-      this.#waiting.push(call);
-      return;
-    }
-    this.#running++;
-    call();
+    if (this.#threads.tryAcquire()) call();
+    else this.#threads.enqueue(call);
   }
 
   end(): void {
-    const next = this.#waiting.shift();
-    if (next === undefined) this.#running--;
-    else next();
+    this.#threads.release();
   }
 }

@@ -1,7 +1,7 @@
 import { getDefaultAutoSelectFamily, setDefaultAutoSelectFamily } from 'node:net';
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { Connection, Listener } from '../ports/network.ts';
-import { type Deferred, defer } from '../tools/waiting.ts';
+import type { Deferred } from '../tools/waiting.ts';
 import { freePort } from './free-port.ts';
 import { createNodeNetwork } from './node-network.ts';
 
@@ -9,7 +9,7 @@ import { createNodeNetwork } from './node-network.ts';
 function createResolver() {
   const lookups: Deferred<readonly string[]>[] = [];
   const resolve = (): Promise<readonly string[]> => {
-    const lookup = defer<readonly string[]>();
+    const lookup = Promise.withResolvers<readonly string[]>();
     lookups.push(lookup);
     return lookup.promise;
   };

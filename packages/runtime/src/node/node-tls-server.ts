@@ -1,6 +1,6 @@
 import type * as tls from 'node:tls';
 import { checkFields } from '../arguments/check-argument.ts';
-import { is, type Rule } from '../arguments/rules.ts';
+import { conforms, is, type Rule } from '../arguments/rules.ts';
 import { assert } from '../base/assert.ts';
 import { toError } from '../base/errors.ts';
 import { type Connection, formatAddress } from '../ports/network.ts';
@@ -22,7 +22,7 @@ import { TlsAcceptor } from './tls-acceptor.ts';
 /** The first byte of a TLS connection: the content type of its first record (RFC 8446 section 5.1). */
 const handshakeRecord = 0x16;
 
-const pem: Rule = [(value) => typeof value === 'string' || is.bytes[0](value), 'a string in PEM format'];
+const pem: Rule = [(value) => typeof value === 'string' || conforms(value, is.bytes), 'a string in PEM format'];
 
 /**
  * Creates a {@link TlsServer} with OpenSSL for connections of `createNodeNetwork`.

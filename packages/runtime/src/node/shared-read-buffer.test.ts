@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import type { Connection } from '../ports/network.ts';
-import { defer } from '../tools/waiting.ts';
 import { createNodeNetwork } from './node-network.ts';
 
 /** Collects what a connection receives, as the views that it was lent and as copies. */
@@ -48,7 +47,11 @@ it('accepted and outgoing connections read into one buffer', async () => {
 it('reads into the memory that the receiver names, and into the shared buffer afterwards', async () => {
   const network = createNodeNetwork();
   const own = new Uint8Array(1_000_000);
-  const [begin, all, last] = [defer<void>(), defer<void>(), defer<Uint8Array>()];
+  const [begin, all, last] = [
+    Promise.withResolvers<void>(),
+    Promise.withResolvers<void>(),
+    Promise.withResolvers<Uint8Array>(),
+  ];
   let received = 0;
   const listener = await network.listen({ host: '127.0.0.1', port: 0 }, (connection) =>
     connection.start({

@@ -13,7 +13,7 @@ import {
 import { CallTracker } from '../ports/disk-calls.ts';
 import { parentDirectory } from '../ports/paths.ts';
 import type { Random } from '../ports/random.ts';
-import { type Deferred, defer } from '../tools/waiting.ts';
+import type { Deferred } from '../tools/waiting.ts';
 import { createDiskFaults, type DiskFault } from './disk-faults.ts';
 import { type DiskLoss, type DiskOperation, type DiskOperationKind, diskOperationKinds } from './disk-operations.ts';
 import { MemoryDirectory, type MemoryNode } from './memory-directory.ts';
@@ -151,7 +151,7 @@ class DiskOfMemory implements MemoryDisk {
   }
 
   hang(): () => void {
-    this.#hanging ??= defer();
+    this.#hanging ??= Promise.withResolvers();
     const { resolve } = this.#hanging;
     return () => {
       this.#hanging = undefined;

@@ -1,6 +1,6 @@
 import type { Clock } from '../ports/clock.ts';
 import { createTurns } from './turns.ts';
-import { type Deferred, defer } from './waiting.ts';
+import type { Deferred } from './waiting.ts';
 
 /**
  * Runs generators in order: synchronously while the event-loop turn has time left, and then in later turns. A step is
@@ -33,7 +33,7 @@ export class StepQueue {
   /** Resolves when no work is left. */
   async idle(): Promise<void> {
     if (this.#state === 'idle') return;
-    this.#idle ??= defer();
+    this.#idle ??= Promise.withResolvers();
     await this.#idle.promise;
   }
 

@@ -7,10 +7,9 @@ export interface Deferred<T> {
   reject(error: Error): void;
 }
 
-/** Creates a {@link Deferred}. */
+/** The same as `Promise.withResolvers`. */
 export function defer<T>(): Deferred<T> {
-  const { promise, resolve, reject } = Promise.withResolvers<T>();
-  return { promise, resolve, reject };
+  return Promise.withResolvers<T>();
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import type { RequestOptions } from 'node:https';
+import { withDeadline } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { askInTurn, type Verdict } from './ask-in-turn.ts';
 import { createResponseError, isSchemaResponse } from './registered-schemas.ts';
@@ -97,17 +98,16 @@ export function createRegistryRequest({ registry, headers, tls, timeoutMs }: Req
     await askInTurn([...targets], nodeClock, async (target, ended) => {
       silent.add(target);
       const { address, authorization } = target;
-      const request = new AbortController();
-      const timer = nodeClock.setTimer(timeoutMs, () => request.abort(new Error(`no response in ${timeoutMs} ms`)));
+      let isLate = false;
+      const timeoutError = (): Error => {
+        isLate = true;
+        return new Error(`no response in ${timeoutMs} ms`);
+      };
       try {
         const sent = new Headers({ accept: 'application/vnd.schemaregistry.v1+json', ...headers });
         if (authorization !== undefined && !sent.has('authorization')) sent.set('authorization', authorization);
-        const response = await get(
-          `${address.replace(/\/+$/, '')}${path}`,
-          sent,
-          tls,
-          AbortSignal.any([request.signal, ended]),
-        );
+        const request = (signal: AbortSignal) => get(`${address.replace(/\/+$/, '')}${path}`, sent, tls, signal);
+        const response = await withDeadline(request, { clock: nodeClock, timeoutMs, timeoutError, signal: ended });
         silent.delete(target);
         const body = parseBody(response.text);
         if (response.ok && isExpected(body, path)) {
@@ -118,13 +118,9 @@ export function createRegistryRequest({ registry, headers, tls, timeoutMs }: Req
         return classifyFailure(path, response, body);
       } catch (thrown) {
         if (ended.aborted) return 'unreachable';
-        const problem = request.signal.aborted
-          ? `does not respond within ${timeoutMs} ms`
-          : describeFailure(address, thrown);
+        const problem = isLate ? `does not respond within ${timeoutMs} ms` : describeFailure(address, thrown);
         failures.push(Object.assign(new Error(`${address} ${problem}`, { cause: thrown }), { retriable: true }));
         return 'unreachable';
-      } finally {
-        timer.cancel();
       }
     });
     // Tried last from now on, so that a silent address delays only one lookup.

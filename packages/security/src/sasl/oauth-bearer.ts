@@ -1,4 +1,4 @@
-import { checkArgument, checkResult, is, isJsonObject, type Rule } from '@streambus/runtime';
+import { checkArgument, checkResult, conforms, is, isJsonObject, type Rule } from '@streambus/runtime';
 import { isPrincipal, type Principal } from '../principal/principal.ts';
 import { emptyReply, type SaslExchange, type SaslStep } from './exchange.ts';
 import { decodeUtf8 } from './text.ts';
@@ -58,7 +58,7 @@ function parseClientFirst(
 const isVerdict: Rule = [
   (value) =>
     isJsonObject(value) &&
-    ('problem' in value || (isPrincipal[0](value['principal']) && is.number()[0](value['expiresMs']))),
+    ('problem' in value || (conforms(value['principal'], isPrincipal) && conforms(value['expiresMs'], is.number()))),
   '{ principal, expiresMs } or { problem }',
 ];
 

@@ -1,5 +1,5 @@
 import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
-import { checkArgument, checkFields, checkResult, is, isPromise } from '@streambus/runtime';
+import { checkArgument, checkFields, checkResult, conforms, is, isPromise } from '@streambus/runtime';
 import { isPrincipal, type Principal } from '../principal/principal.ts';
 import type { SaslExchange, SaslStep } from './exchange.ts';
 import { type ScramCredential, type ScramMechanism, scramHash, scramMechanisms } from './scram-credential.ts';
@@ -49,7 +49,7 @@ export function createScramExchange(options: ScramOptions): SaslExchange {
       const begin = (user: ScramUser | undefined): SaslStep => {
         if (!user) return refused(`the user has no ${options.mechanism} credential`, name);
         checkResult('findUser', user, [
-          () => is.object[0](user.credential) && isPrincipal[0](user.principal),
+          () => conforms(user.credential, is.object) && conforms(user.principal, isPrincipal),
           '{ credential, principal } or undefined',
         ]);
         challenge = challengeOf(first, user, options.nonce);

@@ -1,4 +1,4 @@
-import { assertJsonValue, defineOptions, is, type OptionsReader, type Rule } from '@streambus/runtime';
+import { assertJsonValue, conforms, defineOptions, is, type OptionsReader, type Rule } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { markOrigin } from './channel-origin.ts';
 import { integer, invalidOption, isName, optionalLimit } from './option-schemas.ts';
@@ -110,7 +110,9 @@ const [hasCodecMethods, codecWords] = is.withMethods('a Codec', 'encode', 'decod
 export const isCodec: Rule = [
   (value) =>
     hasCodecMethods(value) &&
-    ['encodeChunks', 'assertLossless'].every((name) => is.optional(is.function)[0](Reflect.get(value as object, name))),
+    ['encodeChunks', 'assertLossless'].every((name) =>
+      conforms(Reflect.get(value as object, name), is.optional(is.function)),
+    ),
   codecWords,
 ];
 
@@ -136,7 +138,7 @@ export const readChannelOptions: OptionsReader<ChannelOptions<unknown>, Channel<
 /** Options without their defaults are not a channel. */
 export const isChannel: Rule = [
   (value) =>
-    is.object[0](value) &&
+    conforms(value, is.object) &&
     ['priority', 'maxQueuedMessages', 'maxQueuedBytes'].every(
       (name) => Reflect.get(value as object, name) !== undefined,
     ),

@@ -1,4 +1,4 @@
-import { is, type Rule } from '@streambus/runtime';
+import { conforms, is, type Rule } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import { TransportError } from './errors.ts';
 
@@ -34,6 +34,8 @@ export function isName(maxBytes: number): Rule {
 
 export const isDialAddress: Rule = [
   (value) =>
-    is.address[0](value) && Reflect.get(value as object, 'host') !== '' && Reflect.get(value as object, 'port') !== 0,
+    conforms(value, is.address) &&
+    Reflect.get(value as object, 'host') !== '' &&
+    Reflect.get(value as object, 'port') !== 0,
   '{ host, port } with a host, and a port from 1 to 65535',
 ];

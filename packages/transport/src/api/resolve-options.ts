@@ -1,5 +1,6 @@
 import {
   checkResult,
+  conforms,
   defineOptions,
   is,
   type Logger,
@@ -134,7 +135,10 @@ export function resolvePeers(
   return peers;
 }
 
-const isNames: Rule = [(value) => [value].flat().every(is.string[0]), 'a string or an array of strings'];
+const isNames: Rule = [
+  (value) => [value].flat().every((each) => conforms(each, is.string)),
+  'a string or an array of strings',
+];
 
 function certificateNamesOf(id: NodeId, certificateName: TransportTlsOptions['certificateName']): readonly string[] {
   return [checkResult('tls.certificateName', certificateName?.(id) ?? `node-${id}`, isNames)].flat();

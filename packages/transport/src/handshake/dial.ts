@@ -3,11 +3,13 @@ import {
   type Connection,
   type Network,
   NetworkError,
+  onAbort,
   reportIfProgrammingError,
   type SocketAddress,
   TlsError,
   type TlsErrorCode,
   toError,
+  withDeadline,
 } from '@streambus/runtime';
 import type { NodeId } from '../api/options.ts';
 import type { ConnectFailure } from '../api/reasons.ts';
@@ -104,13 +106,13 @@ export async function reach<Result>(
   const { address, connectTimeoutMs, signal } = options;
   try {
     const connection = await dependencies.network.connect(address, { timeoutMs: connectTimeoutMs, signal });
-    return await withDeadline(connection, options, dependencies, talk);
+    return await handshake(connection, options, dependencies, talk);
   } catch (thrown) {
     return failedBy(thrown, dependencies.security);
   }
 }
 
-async function withDeadline<Result>(
+async function handshake<Result>(
   connection: Connection,
   options: ReachOptions,
   dependencies: DialDependencies,
@@ -118,24 +120,21 @@ async function withDeadline<Result>(
 ): Promise<Result | FailedAttempt> {
   const { handshakeTimeoutMs, signal } = options;
   const { clock, links, security } = dependencies;
-  let timedOut = false;
-  const end = (): void => connection.destroy();
-  const timer = clock.setTimer(handshakeTimeoutMs, () => {
-    timedOut = true;
-    end();
-  });
-  signal.addEventListener('abort', end, { once: true });
-  if (signal.aborted) end();
+  let timeout: Error | undefined;
+  const timeoutError = (): Error => {
+    timeout = new Error(`no handshake within ${handshakeTimeoutMs} ms`);
+    return timeout;
+  };
+  const run = async (ended: AbortSignal): Promise<Result> => {
+    onAbort(ended, () => connection.destroy());
+    return await talk(await secureLink(connection, links, { role: 'client', security, timeoutMs: handshakeTimeoutMs }));
+  };
   try {
-    const secured = await secureLink(connection, links, { role: 'client', security, timeoutMs: handshakeTimeoutMs });
-    return await talk(secured);
+    return await withDeadline(run, { clock, timeoutMs: handshakeTimeoutMs, timeoutError, signal });
   } catch (thrown) {
-    end();
-    if (timedOut) return { type: 'failed', failure: 'timeout', detail: `no handshake within ${handshakeTimeoutMs} ms` };
+    connection.destroy();
+    if (timeout) return { type: 'failed', failure: 'timeout', detail: timeout.message };
     return failedBy(thrown, security);
-  } finally {
-    timer.cancel();
-    signal.removeEventListener('abort', end);
   }
 }
 

@@ -2,9 +2,11 @@ import {
   checkArgument,
   checkFields,
   checkResult,
+  conforms,
   is,
   type Logger,
   type Rule,
+  reworded,
   silentLogger,
   toError,
 } from '@streambus/runtime';
@@ -37,7 +39,7 @@ import { encodePayload, type Payload } from './payload.ts';
 import { PeerRoutes, type PeerRoutesDependencies, subjectOf } from './peer-routes.ts';
 
 const transportRule = is.withMethods('a transport', 'send', 'receive', 'subscribe');
-const requestsRule: Rule = [is.arrayOf(isChannel)[0], 'an array of requests from defineRequest'];
+const requestsRule: Rule = reworded(is.arrayOf(isChannel), 'an array of requests from defineRequest');
 const callOptionRules = { signal: is.optional(is.signal), timeoutMs: is.optional(is.number(0)) };
 const noOptions: CallOptions = {};
 
@@ -290,6 +292,6 @@ function isAdmitted(admits: (from: NodeId) => boolean, from: NodeId, logger: Log
 /** @throws TypeError */
 function checkCallOptions(call: string, options: CallOptions): void {
   // A signal has none of the options, so it would be accepted and ignored.
-  if (is.signal[0](options)) throw new TypeError(`the options of ${call} are an AbortSignal; pass { signal }`);
+  if (conforms(options, is.signal)) throw new TypeError(`the options of ${call} are an AbortSignal; pass { signal }`);
   checkFields(call, options, callOptionRules);
 }

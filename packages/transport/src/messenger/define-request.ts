@@ -1,4 +1,4 @@
-import { defineOptions, is, type OptionsReader, type Rule, type WithDefaults } from '@streambus/runtime';
+import { conforms, defineOptions, is, type OptionsReader, type Rule, type WithDefaults } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import {
   type AnyChannel,
@@ -107,11 +107,11 @@ export function isRequest(channel: AnyChannel): channel is AnyRequest {
 }
 
 export const requestRule: Rule = [
-  (value) => is.object[0](value) && isRequest(value as AnyChannel),
+  (value) => conforms(value, is.object) && isRequest(value as AnyChannel),
   'a request from defineRequest',
 ];
 
 export const oneWayChannelRule: Rule = [
-  (value) => isChannel[0](value) && !isRequest(value as AnyChannel),
+  (value) => conforms(value, isChannel) && !isRequest(value as AnyChannel),
   'a channel from defineChannel',
 ];

@@ -75,7 +75,7 @@ await misuse('@streambus/runtime', {
   },
   exempt: {
     [reasons.errorClass]: 'StreamBusError DiskError NetworkError TlsError',
-    [reasons.pure]: `assert assertNever assertSafeCount requireBytes checkArgument checkFields checkResult directoryOf showValue
+    [reasons.pure]: `assert assertNever assertSafeCount requireBytes checkArgument checkFields checkResult conforms reworded directoryOf showValue
       is.integer is.limit is.number is.oneOf is.arrayOf is.withMethods is.optional is.boolean.0 toError isDate isError isPromise isUint8Array manualPage fallbackTo fallbackTo()
       isProgrammingError declareMetric advancedTimeMs inMemory isFileRange formatAddress isAbsolutePath parentDirectory randomUuid
       assertJsonValue backoffMs formatExactly mayBeRounded parseExactly rawJson countedPartitions nameSome partitionKey tableCrc32c uvarintBytes
@@ -83,7 +83,7 @@ await misuse('@streambus/runtime', {
     [reasons.brokerPart]: `defineOptions omitNulls warnOnce upgradeNotice wantsUpgradeNotices callSafely callListener inputError onProgrammingError reportIfProgrammingError
       rethrowProgrammingError createCounter() createHistogram createMeters advancedClock CallTracker ReadOnlyFile openToVerify
       Backoff ByteRate Closers() Listeners() PacedCalls SerialQueue() StepQueue createConnectionPair observeConnection copyMemory
-      returnMemory takeMemory withTurnTime createTurns mapInTurns nextTurn runInTurns defer() delay untilAborted createLimiter()
+      returnMemory takeMemory withTurnTime createTurns mapInTurns nextTurn runInTurns defer() delay untilAborted onAbort withDeadline Semaphore createLimiter()
       node:secureClientConnection node:connectWithSocket node:listenForProcesses node:withHandedConnections
       node:createSignalSender node:receiveSignals node:nodeClock node:nodeRandom.bytes node:createNodeTls()
       node:createNodeTlsServer().secure node:createNodeDisk().openUncached node:createNodeDisk().readFolders

@@ -1,13 +1,12 @@
-import {
-  type Connection,
-  type ConnectOptions,
-  type Deferred,
-  defer,
-  type Listener,
-  type Network,
-  type SocketAddress,
-  type Tls,
-  type TlsCredentials,
+import type {
+  Connection,
+  ConnectOptions,
+  Deferred,
+  Listener,
+  Network,
+  SocketAddress,
+  Tls,
+  TlsCredentials,
 } from '@streambus/runtime';
 
 /** A network whose connections are secured ones, so that they can be held against the suite of the Network port. */
@@ -51,7 +50,7 @@ export class SecuredNetwork implements Network {
   #acceptedAt(port: number): Deferred<void> {
     let accepted = this.#accepted.get(port);
     if (accepted === undefined) {
-      accepted = defer();
+      accepted = Promise.withResolvers();
       this.#accepted.set(port, accepted);
     }
     return accepted;

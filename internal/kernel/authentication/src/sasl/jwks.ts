@@ -9,6 +9,7 @@ import {
   readWholeFile,
   reportIfProgrammingError,
   toError,
+  withDeadline,
 } from '@streambus/runtime';
 import type { createLocalJWKSet, FlattenedJWSInput, JSONWebKeySet, JWSHeaderParameters } from 'jose';
 
@@ -122,18 +123,13 @@ export class KeySet {
     return Buffer.from(await readWholeFile(this.#dependencies.files, fileURLToPath(url))).toString();
   }
 
-  async #download(url: string): Promise<string> {
-    const abort = new AbortController();
-    const timer = this.#dependencies.clock.setTimer(timeoutMs, () =>
-      abort.abort(new Error(`no response within ${timeoutMs} ms`)),
-    );
-    try {
-      const response = await fetch(url, { signal: abort.signal }).catch(rethrowAsInputError);
+  #download(url: string): Promise<string> {
+    const download = async (signal: AbortSignal): Promise<string> => {
+      const response = await fetch(url, { signal }).catch(rethrowAsInputError);
       if (!response.ok) throw new Error(`the response is ${response.status}`);
       return await response.text().catch(rethrowAsInputError);
-    } finally {
-      timer.cancel();
-    }
+    };
+    return withDeadline(download, { clock: this.#dependencies.clock, timeoutMs });
   }
 }
 

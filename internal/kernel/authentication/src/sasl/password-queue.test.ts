@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { type PasswordClient, PasswordQueue } from './password-queue.ts';
@@ -16,7 +15,7 @@ function bench() {
   const check = (name: string, client: PasswordClient, isCorrect = true): Promise<boolean> =>
     queue.run(client, async () => {
       checked.push(`${name} at ${clock.monotonicMs() - startedMs} ms`);
-      const over = defer<void>();
+      const over = Promise.withResolvers<void>();
       clock.setTimer(5, () => over.resolve());
       await over.promise;
       return isCorrect;

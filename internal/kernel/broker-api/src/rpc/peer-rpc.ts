@@ -1,4 +1,4 @@
-import { type Deferred, defer, type Logger, type Outcome, reportIfProgrammingError } from '@streambus/runtime';
+import { type Deferred, type Logger, type Outcome, reportIfProgrammingError } from '@streambus/runtime';
 import {
   type AnyChannel,
   type Codec,
@@ -92,7 +92,7 @@ export class PeerRpc {
     this.#handler = handler;
     this.#removeHandler?.();
     this.#removeHandler = this.#messenger?.handle(this.channel, async (from, [request], { signal }) => {
-      const response = defer<Chunks>();
+      const response = Promise.withResolvers<Chunks>();
       this.#open.add(response);
       try {
         handler(from, request as Uint8Array, signal).then(response.resolve, response.reject);

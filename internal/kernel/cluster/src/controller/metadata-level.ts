@@ -9,7 +9,7 @@ import {
   metadataLevel,
 } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
-import { defer } from '@streambus/runtime';
+import { withDeadline } from '@streambus/runtime';
 import { isPlaceholder } from '../session/placeholder.ts';
 import { type ReconcilerDependencies, startReconciler } from './reconciler.ts';
 import { type LeadershipSource, whileMetadataLeader } from './while-metadata-leader.ts';
@@ -64,17 +64,15 @@ export async function waitForMetadataLevel(
   const isOver = (): boolean =>
     metadataLevel(store.state) >= minLevel && possibleLevelUpgrade(store.state, memberIds(node)) === undefined;
   if (isOver()) return;
-  const over = defer<void>();
-  const timer = clock.setTimer(raiseWithinMs, () => over.resolve());
+  const over = Promise.withResolvers<void>();
   const unsubscribe = store.subscribe(() => {
     if (isOver()) over.resolve();
   });
   const onAbort = (): void => over.resolve();
   signal.addEventListener('abort', onAbort, { once: true });
-  await over.promise;
+  await withDeadline(over.promise, { clock, timeoutMs: raiseWithinMs });
   signal.removeEventListener('abort', onAbort);
   unsubscribe();
-  timer.cancel();
 }
 
 /** Voters and learners of the metadata quorum. */

@@ -1,4 +1,4 @@
-import type { Clock } from '@streambus/runtime';
+import { type Clock, withDeadline } from '@streambus/runtime';
 
 /** Health checks must end even when the disk hangs. */
 const responseTimeoutMs = 1000;
@@ -23,12 +23,7 @@ export interface FreeSpace {
  * @throws DiskError
  */
 export async function readFreeSpace(dataDir: SpaceSource, clock: Clock): Promise<FreeSpace | undefined> {
-  const { promise: late, resolve } = Promise.withResolvers<undefined>();
-  const timer = clock.setTimer(responseTimeoutMs, () => resolve(undefined));
-  try {
-    const space = await Promise.race([Promise.all([dataDir.freeBytes(), dataDir.totalBytes()]), late]);
-    return space && { freeBytes: space[0], totalBytes: space[1] };
-  } finally {
-    timer.cancel();
-  }
+  const reading = Promise.all([dataDir.freeBytes(), dataDir.totalBytes()]);
+  const space = await withDeadline(reading, { clock, timeoutMs: responseTimeoutMs });
+  return space && { freeBytes: space[0], totalBytes: space[1] };
 }

@@ -3,7 +3,6 @@ import type { BrokerEndpoint } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
 import {
   type Clock,
-  defer,
   type Logger,
   manualPage,
   reportIfProgrammingError,
@@ -11,6 +10,7 @@ import {
   StreamBusError,
   type Timer,
   toError,
+  withDeadline,
 } from '@streambus/runtime';
 import { formatSocketAddress, type PeerAddress } from '@streambus/settings';
 import type { ConnectFailure, Transport } from '@streambus/transport';
@@ -62,7 +62,7 @@ export class MembershipCheck {
   readonly #strangers = new Map<number, Contact>();
   /** Peers of which it is not known yet whether they have replaced this broker's quorum. */
   readonly #unheard = new Set<number>();
-  readonly #allHeard = defer<void>();
+  readonly #allHeard = Promise.withResolvers<void>();
   #unsubscribe: (() => void) | undefined;
   #timer: Timer | undefined;
   #asked = 0;
@@ -94,9 +94,8 @@ export class MembershipCheck {
    */
   async heardFromPeers(): Promise<void> {
     if (this.#unheard.size > 0) {
-      const timer = this.#dependencies.clock.setTimer(heardWithinMs, () => this.#allHeard.resolve());
-      await this.#allHeard.promise;
-      timer.cancel();
+      await withDeadline(this.#allHeard.promise, { clock: this.#dependencies.clock, timeoutMs: heardWithinMs });
+      this.#allHeard.resolve();
     }
     this.#ending.signal.throwIfAborted();
   }

@@ -1,5 +1,5 @@
 import type { MetadataState, MetadataStore } from '@streambus/metadata';
-import { type Clock, type Deferred, defer, delay, type Timer } from '@streambus/runtime';
+import { type Clock, type Deferred, delay, type Timer } from '@streambus/runtime';
 import type { Transport } from '@streambus/transport';
 
 /** How long after a lost connection new leaders are expected. This covers electing a controller and fencing. */
@@ -74,7 +74,7 @@ export class PendingElections {
     const { store, clock } = this.#dependencies;
     if (this.#losses.has(id) || !isActive(store.state, id)) return;
     const timer = clock.setTimer(expectedWithinMs, () => this.#settle(id));
-    this.#losses.set(id, { over: defer<void>(), timer });
+    this.#losses.set(id, { over: Promise.withResolvers<void>(), timer });
   }
 
   #settle(id: number): void {

@@ -14,7 +14,7 @@ import {
   type RaftNodeListener,
   type RaftNodeObserver,
 } from '@streambus/raft-node';
-import { type Closers, defer, manualPage, toError } from '@streambus/runtime';
+import { type Closers, manualPage, toError } from '@streambus/runtime';
 import {
   type BrokerConfig,
   type BrokerPorts,
@@ -84,7 +84,7 @@ export async function startQuorum(options: QuorumOptions, ports: QuorumPorts, cl
   const channels = createRaftChannels('metadata');
   const listener = peerListenerOf(config, dataDirectory.identity);
   const endpoints = endpointsOf(clientEndpoints, listener);
-  const notMember = defer<never>();
+  const notMember = Promise.withResolvers<never>();
   notMember.promise.catch(() => {});
   const onNotMember = (error: Error): void => {
     notMember.reject(error);

@@ -8,7 +8,6 @@ import {
 } from '@streambus/metadata';
 import {
   type Clock,
-  defer,
   delay,
   type Logger,
   type Random,
@@ -199,7 +198,7 @@ export class BrokerSession {
   }
 
   #beginHandover(): () => void {
-    const { promise, resolve } = defer<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     const end = (): void => {
       timer.cancel();
       this.#handover = undefined;

@@ -1,4 +1,4 @@
-import { type Deferred, defer, delay } from '@streambus/runtime';
+import { type Deferred, delay } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { ControllerContact } from './controller-contact.ts';
@@ -13,7 +13,7 @@ function createBench() {
   };
   const readBarrier = (): Promise<never> => {
     controller.asked++;
-    const response = defer<number>();
+    const response = Promise.withResolvers<number>();
     waiting.push(response);
     if (controller.isReachable) respondToAll();
     return response.promise as Promise<never>;

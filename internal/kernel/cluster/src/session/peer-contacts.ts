@@ -1,7 +1,7 @@
 import { callPeer, describeContact, type PeerHandler, type PeerRpc } from '@streambus/broker-api';
 import { demotionsFromLevel, highestLevelOf, type MetadataStore } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
-import { type Clock, fallbackTo, type Timer } from '@streambus/runtime';
+import { type Clock, fallbackTo, type Timer, withDeadline } from '@streambus/runtime';
 import type { PeerDownReason, Transport } from '@streambus/transport';
 
 export interface PeerContactsDependencies {
@@ -91,17 +91,9 @@ export class PeerContacts {
   /** Asks the connected brokers for their contacts. Those that are late, or of an earlier version, are omitted. */
   async survey(): Promise<ReadonlyMap<number, ContactReport>> {
     const { store, peers, clock } = this.#dependencies;
-    const late = new AbortController();
-    const timer = clock.setTimer(this.#sessionTimeoutMs / 4, () => late.abort());
     const reports = new Map<number, ContactReport>();
-    const ask = async (id: number): Promise<void> => {
-      const { controllerId, brokers } = await callPeer(
-        peers,
-        id,
-        { api: describeContact, version: 0 },
-        {},
-        late.signal,
-      );
+    const ask = async (id: number, signal: AbortSignal): Promise<void> => {
+      const { controllerId, brokers } = await callPeer(peers, id, { api: describeContact, version: 0 }, {}, signal);
       const nowMs = clock.monotonicMs();
       reports.set(id, {
         controllerId: controllerId < 0 ? undefined : controllerId,
@@ -111,8 +103,9 @@ export class PeerContacts {
     const asked = [...store.state.brokers.values()].filter(
       (broker) => this.#connected.has(broker.brokerId) && highestLevelOf(broker) >= demotionsFromLevel,
     );
-    await Promise.all(asked.map(({ brokerId }) => ask(brokerId).catch(fallbackTo(undefined))));
-    timer.cancel();
+    const askAll = (signal: AbortSignal) =>
+      Promise.all(asked.map(({ brokerId }) => ask(brokerId, signal).catch(fallbackTo(undefined))));
+    await withDeadline(askAll, { clock, timeoutMs: this.#sessionTimeoutMs / 4 });
     return reports;
   }
 

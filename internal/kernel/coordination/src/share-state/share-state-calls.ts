@@ -1,7 +1,7 @@
 import { callPeer, commonVersion, type PeerRpc, shareStates } from '@streambus/broker-api';
 import { CoordinatorError } from '@streambus/coordinator';
 import { type MetadataStore, metadataLevel } from '@streambus/metadata';
-import { type Clock, type Deferred, defer, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { type Clock, type Deferred, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { BatchedRequests } from '../requests/batched-requests.ts';
 import type { OperationInput, Result } from './share-state-operations.ts';
 
@@ -49,7 +49,7 @@ export class CoordinatorCalls {
    * carried out.
    */
   call(operation: OperationInput): Promise<Result> {
-    const response = defer<Result>();
+    const response = Promise.withResolvers<Result>();
     // Further operations of the same client request are added in the same turn.
     if (this.#waiting.length === 0) queueMicrotask(() => this.#requests.next());
     this.#waiting.push({ operation, response });

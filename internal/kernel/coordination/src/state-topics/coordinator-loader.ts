@@ -2,7 +2,7 @@ import { BrokerError } from '@streambus/broker-api';
 import { CoordinatorError } from '@streambus/coordinator';
 import type { MetadataDelta } from '@streambus/metadata';
 import type { PartitionManager } from '@streambus/partitions';
-import { type Clock, delay, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { type Clock, type Logger, reportIfProgrammingError, toError, withDeadline } from '@streambus/runtime';
 
 /** Time until a partition that could not be read is read again. */
 const retryAfterMs = 5_000;
@@ -91,10 +91,12 @@ export class CoordinatorLoader {
   /** Loads a partition once its leader knows the high watermark. */
   async #whileIndependent(partition: number, load: Promise<void>): Promise<void> {
     const { topic, partitions, clock } = this.#dependencies;
-    const done = new AbortController();
-    const loaded = load.finally(() => done.abort());
-    while (!done.signal.aborted) {
-      await Promise.race([loaded, delay(clock, knownWithinMs, done.signal).catch(() => {})]);
+    let isDone = false;
+    const loaded = load.finally(() => {
+      isDone = true;
+    });
+    while (!isDone) {
+      await withDeadline(loaded, { clock, timeoutMs: knownWithinMs });
       const lookup = partitions.lookup(topic, partition);
       if (lookup.kind === 'leading' && lookup.partition.latestOffset === undefined) return;
     }

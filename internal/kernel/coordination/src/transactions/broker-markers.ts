@@ -7,7 +7,7 @@ import {
   type WriteTxnMarkersRequestInput,
   type WriteTxnMarkersResponse,
 } from '@streambus/kafka';
-import { type Clock, type Deferred, defer, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { type Clock, type Deferred, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { BatchedRequests } from '../requests/batched-requests.ts';
 import { partitionKey } from './transaction-check.ts';
 
@@ -47,7 +47,7 @@ export class BrokerMarkers {
    * is not sent any more.
    */
   write(marker: DecisionMarker, partition: TransactionPartition, signal: AbortSignal): Promise<ErrorName> {
-    const response = defer<ErrorName>();
+    const response = Promise.withResolvers<ErrorName>();
     // The other partitions of the transaction, and other transactions that were decided with it, are added in the same turn.
     if (this.#waiting.length === 0) queueMicrotask(() => this.#requests.next());
     this.#waiting.push({ marker, partition, signal, response });

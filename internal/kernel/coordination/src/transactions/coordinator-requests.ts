@@ -6,7 +6,7 @@ import {
   type ErrorName,
   errorName,
 } from '@streambus/kafka';
-import { type Clock, type Deferred, defer, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { type Clock, type Deferred, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { BatchedRequests } from '../requests/batched-requests.ts';
 import { partitionKey, refuseAll, type TransactionCheck, type TransactionRefusals } from './transaction-check.ts';
 
@@ -49,7 +49,7 @@ export class CoordinatorRequests {
   }
 
   ask(request: TransactionCheck, signal: AbortSignal): Promise<TransactionRefusals> {
-    const response = defer<TransactionRefusals>();
+    const response = Promise.withResolvers<TransactionRefusals>();
     this.#waiting.push({ request, signal, response });
     this.#requests.next();
     return response.promise;

@@ -1,7 +1,7 @@
 import type { TransactionPartition } from '@streambus/coordinator';
 import type { ErrorName, TransactionMarker } from '@streambus/kafka';
 import type { MetadataStore } from '@streambus/metadata';
-import type { Clock, Logger } from '@streambus/runtime';
+import { type Clock, type Logger, withDeadline } from '@streambus/runtime';
 
 /** Longer than a normal election or restart. */
 const reportAfterMs = 30_000;
@@ -92,25 +92,11 @@ export class PartitionRetries {
     );
   }
 
-  #wait({ wakers }: Blocked, delayMs: number, signal: AbortSignal): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const end = (): void => {
-        timer.cancel();
-        wakers.delete(onWake);
-        signal.removeEventListener('abort', onAbort);
-      };
-      const onWake = (): void => {
-        end();
-        resolve();
-      };
-      const onAbort = (): void => {
-        end();
-        reject(signal.reason);
-      };
-      const timer = this.#clock.setTimer(delayMs, onWake);
-      wakers.add(onWake);
-      signal.addEventListener('abort', onAbort);
-      if (signal.aborted) onAbort();
-    });
+  async #wait({ wakers }: Blocked, delayMs: number, signal: AbortSignal): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    wakers.add(resolve);
+    await withDeadline(promise, { clock: this.#clock, timeoutMs: delayMs, signal }).finally(() =>
+      wakers.delete(resolve),
+    );
   }
 }

@@ -9,7 +9,6 @@ import {
   errorCode,
 } from '@streambus/kafka';
 import type { MetadataDelta, MetadataState, MetadataStore } from '@streambus/metadata';
-import { defer } from '@streambus/runtime';
 import { createManualClock, createRecordingLogger, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { createTransactionMarkers } from './transaction-markers.ts';
@@ -99,7 +98,7 @@ class Bench {
     const frame = Buffer.concat(chunks).subarray(4);
     const { apiVersion, correlationId, bodyStart } = decodeRequestHeader(frame);
     const { markers } = decodeRequest(apis.writeTxnMarkers, apiVersion, frame, bodyStart);
-    const responded = defer<ErrorName>();
+    const responded = Promise.withResolvers<ErrorName>();
     signal.addEventListener('abort', () => responded.reject(signal.reason));
     this.requests.push({ broker, markers, respond: (error = 'NONE') => responded.resolve(error) });
     const code = errorCode(await responded.promise);

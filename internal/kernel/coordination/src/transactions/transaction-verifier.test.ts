@@ -7,7 +7,7 @@ import {
   encodeResponse,
   errorCode,
 } from '@streambus/kafka';
-import { defer, silentLogger } from '@streambus/runtime';
+import { silentLogger } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import type { TransactionCheck } from './transaction-check.ts';
@@ -27,7 +27,7 @@ function createPeers() {
     const frame = Buffer.concat(chunks).subarray(4);
     const { apiVersion, correlationId, bodyStart } = decodeRequestHeader(frame);
     const { transactions } = decodeRequest(apis.addPartitionsToTxn, apiVersion, frame, bodyStart);
-    const responded = defer<void>();
+    const responded = Promise.withResolvers<void>();
     signal.addEventListener('abort', () => responded.reject(signal.reason));
     requests.push({ broker, transactions, respond: () => responded.resolve() });
     await responded.promise;

@@ -1,4 +1,4 @@
-import { type Clock, createTurns, type Turns } from '@streambus/runtime';
+import { type Clock, createTurns, type Turns, withDeadline } from '@streambus/runtime';
 
 export interface AppendAttempt {
   /** Nothing was appended, because the append queue is full. Resolves when it may have room again. */
@@ -65,9 +65,5 @@ async function appendLater<Item, Attempt extends AppendAttempt>(
 
 /** Resolves when the event settles, or after a short timeout. */
 async function soon(clock: Clock, event: Promise<void>): Promise<void> {
-  const { promise, resolve } = Promise.withResolvers<void>();
-  const timer = clock.setTimer(retryAfterMs, resolve);
-  event.then(resolve, resolve);
-  await promise;
-  timer.cancel();
+  await withDeadline(event, { clock, timeoutMs: retryAfterMs }).catch(() => {});
 }

@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { AppendOrder } from './append-order.ts';
 
@@ -8,8 +7,8 @@ it('appends a request after an earlier one that is still inspected, without wait
   const order = new AppendOrder();
   const appended: string[] = [];
   const append = (name: string): number => appended.push(name);
-  const inspection = defer<string>();
-  const sync = defer<string>();
+  const inspection = Promise.withResolvers<string>();
+  const sync = Promise.withResolvers<string>();
   const first = order.run(connection, inspection.promise, append, () => sync.promise);
   const second = order.run(connection, 'B', append, () => 'response to B');
   expect(appended).toEqual([]);

@@ -11,7 +11,7 @@ import {
 } from '@streambus/kafka';
 import { latestMetadataLevel, metadataFeature } from '@streambus/metadata';
 import { openPartition, type Partition, soleReplica } from '@streambus/replication';
-import { type Deferred, defer, silentLogger } from '@streambus/runtime';
+import { type Deferred, silentLogger } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { createMemoryDisk } from '@streambus/runtime/testing';
 import { openAuthorizer } from '@streambus/security';
@@ -68,7 +68,7 @@ async function createBroker(metadataLevel = latestMetadataLevel) {
     },
     transactionVerifier: {
       async verify(request: TransactionCheck) {
-        const response = defer<ErrorName>();
+        const response = Promise.withResolvers<ErrorName>();
         asked.push({ ...request, response });
         const error = await response.promise;
         return new Map(error === 'NONE' ? [] : request.partitions.map((one) => [partitionKey(one), error]));
@@ -251,7 +251,7 @@ describe('readers of committed records', () => {
 
 it('appends nothing during a handover that the client can send to the new leader', async () => {
   const { services, first, second } = await createBroker();
-  const handover = defer<void>();
+  const handover = Promise.withResolvers<void>();
   const stopping = { ...services, session: { handover: handover.promise } };
   const plain = { isTransactional: false };
   const held = clientOf(stopping).write(

@@ -2,7 +2,6 @@ import { CoordinatorError, type Deliveries, type RefusedRecords, type ShareState
 import {
   Backoff,
   type Clock,
-  defer,
   delay,
   fallbackTo,
   nextTurn,
@@ -106,7 +105,7 @@ export class DeliveryWriter {
     if (this.#isRefusing) return;
     this.#isRefusing = true;
     const { clock, onFailure, signal } = this.#dependencies;
-    const late = defer<void>();
+    const late = Promise.withResolvers<void>();
     let isLate = false;
     const onLate = (): void => {
       isLate = true;

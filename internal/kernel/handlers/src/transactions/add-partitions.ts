@@ -7,7 +7,7 @@ import {
   errorCode,
   isInternalTopic,
 } from '@streambus/kafka';
-import { reportIfProgrammingError } from '@streambus/runtime';
+import { reportIfProgrammingError, withDeadline } from '@streambus/runtime';
 import { clusterResource } from '@streambus/security';
 import type { Handler, RequestContext } from '@streambus/server';
 import { mapElements } from '../responses/map-elements.ts';
@@ -50,14 +50,9 @@ export async function addPartitionsForBroker(
   request: Pick<AddPartitionsToTxnRequest, 'transactions'>,
   connection: AbortSignal,
 ): Promise<AddPartitionsToTxnResponseInput> {
-  const late = new AbortController();
-  const timer = services.clock.setTimer(brokerTimeoutMs, () => late.abort());
-  const signal = AbortSignal.any([connection, late.signal]);
-  try {
-    return await addPartitionsOfTransactions(services, request, { apiVersion: brokerVersion, signal });
-  } finally {
-    timer.cancel();
-  }
+  const add = (signal: AbortSignal) =>
+    addPartitionsOfTransactions(services, request, { apiVersion: brokerVersion, signal });
+  return await withDeadline(add, { clock: services.clock, timeoutMs: brokerTimeoutMs, signal: connection });
 }
 
 /** Handles a request with several transactions. */

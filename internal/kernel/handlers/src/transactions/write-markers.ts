@@ -6,7 +6,6 @@ import {
   type WriteTxnMarkersRequest,
   type WriteTxnMarkersResponseInput,
 } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { clusterResource } from '@streambus/security';
 import type { Handler } from '@streambus/server';
 import { mapElements } from '../responses/map-elements.ts';
@@ -52,7 +51,7 @@ async function writeWithin(
   request: WriteTxnMarkersRequest,
   { timeoutMs, isFromOperator }: { readonly timeoutMs: number; readonly isFromOperator: boolean },
 ): Promise<WriteTxnMarkersResponseInput> {
-  const late = defer<ErrorName>();
+  const late = Promise.withResolvers<ErrorName>();
   let isLate = false;
   const timer = clock.setTimer(timeoutMs, () => {
     isLate = true;

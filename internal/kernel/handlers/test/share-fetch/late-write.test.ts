@@ -1,5 +1,4 @@
 import type { ShareFetchResponseInput } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { connect, groupId, topicId, World } from './world.ts';
 
@@ -19,7 +18,7 @@ it('records are not delivered again while their acceptance is being stored', asy
   const given = await world.clock.until(world.fetch(first, { shareSessionEpoch: 0, topics }));
   expect(acquiredIn(given)).toEqual([{ firstOffset: 0, lastOffset: 2, deliveryCount: 1 }]);
 
-  const blocked = defer<void>();
+  const blocked = Promise.withResolvers<void>();
   world.writesBlocked = blocked.promise;
   const acknowledgementBatches = [
     { firstOffset: 0, lastOffset: 2, acknowledgeTypes: [accept], releaseDelayMs: 0, isUnused: false },

@@ -1,5 +1,5 @@
 import type { ShareFetchResponseInput } from '@streambus/kafka';
-import { defer, delay } from '@streambus/runtime';
+import { delay } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { connect, groupId, type MemberConnection, topicId, World } from './world.ts';
 
@@ -67,7 +67,7 @@ it('keeps the locks of a new session when a fetch of the closed connection ends 
   const world = await createWorld();
   const first = connect('a', 0);
   await world.clock.until(world.fetch(first, { ...initial, ...ownClient }));
-  const unblocked = defer<void>();
+  const unblocked = Promise.withResolvers<void>();
   world.writesBlocked = unblocked.promise;
   world.produce(3);
   const stale = world.fetch(first, { ...ownClient, shareSessionEpoch: 1 });

@@ -6,7 +6,6 @@ import {
   type Disk,
   DiskError,
   type DiskFile,
-  defer,
   delay,
   type Logger,
   mapInTurns,
@@ -16,6 +15,7 @@ import {
   reportIfProgrammingError,
   type Timer,
   toError,
+  withDeadline,
 } from '@streambus/runtime';
 
 export interface HighWatermarksDependencies {
@@ -187,10 +187,7 @@ export class HighWatermarks {
       if (isGone(topicId, Number(partition))) forgotten.push(this.#set(key, undefined));
     }
     if (forgotten.length === 0) return;
-    const enough = new AbortController();
-    const timeout = delay(this.#dependencies.clock, forgottenWithinMs, enough.signal).catch(() => {});
-    await Promise.race([Promise.all(forgotten), timeout]);
-    enough.abort();
+    await withDeadline(Promise.all(forgotten), { clock: this.#dependencies.clock, timeoutMs: forgottenWithinMs });
   }
 
   /** Saves pending high watermarks and closes the file. */
@@ -276,7 +273,7 @@ export class HighWatermarks {
   /** @param highWatermark - undefined for a replica whose last records are about to be deleted */
   #set(key: string, highWatermark: number | undefined): Promise<void> {
     this.#replace(key, highWatermark);
-    const written = defer<void>();
+    const written = Promise.withResolvers<void>();
     this.#pending.push({ text: this.#lineOf(key), written });
     this.#start();
     return written.promise;
@@ -295,7 +292,7 @@ export class HighWatermarks {
   /** Syncs the file. A write with a waiting operation ends with a sync, so an empty one is enough. */
   #sync(): void {
     this.#syncTimer = undefined;
-    const written = defer<void>();
+    const written = Promise.withResolvers<void>();
     written.promise.catch(() => {});
     this.#pending.push({ text: '', written });
     this.#start();

@@ -1,4 +1,4 @@
-import { type Deferred, defer } from '@streambus/runtime';
+import type { Deferred } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import type { HostedReplica } from './hosted-replica.ts';
@@ -9,7 +9,7 @@ it('opens the replicas that a request waits for before the others', async () => 
   const queue = new OpeningQueue(2, clock);
   const started: number[] = [];
   const replicas = Array.from({ length: 6 }, (_, partition) => ({ partition }) as HostedReplica);
-  const ends: Deferred<void>[] = replicas.map(() => defer<void>());
+  const ends: Deferred<void>[] = replicas.map(() => Promise.withResolvers<void>());
   const runs = replicas.map((replica, index) =>
     queue.run(replica, () => {
       started.push(index);

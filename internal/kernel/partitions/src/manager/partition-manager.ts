@@ -3,11 +3,11 @@ import type { Partition, PartitionSettings } from '@streambus/replication';
 import {
   assert,
   createTurns,
-  delay,
   InvariantError,
   nextTurn,
   reportIfProgrammingError,
   StepQueue,
+  withDeadline,
 } from '@streambus/runtime';
 import { ReadAheadDisk } from '../disk/read-ahead.ts';
 import { ParentDirectories, TopicDirectory } from '../disk/topic-directory.ts';
@@ -153,10 +153,7 @@ export class PartitionManager {
    */
   async openedToStart({ topics }: Pick<MetadataState, 'topics'>, timeoutMs: number): Promise<void> {
     await this.#changes.idle();
-    const enough = new AbortController();
-    const timeout = delay(this.#dependencies.clock, timeoutMs, enough.signal).catch(() => {});
-    await Promise.race([this.allSettled(), timeout]);
-    enough.abort();
+    await withDeadline(this.allSettled(), { clock: this.#dependencies.clock, timeoutMs });
     const needed = Array.from(this.#replicas()).filter(({ topic, partition, state }) => {
       const { replicas, lostReplicas } = topics.get(topic.name)?.partitions[partition] ?? {};
       return state.kind === 'opening' && !(replicas?.length === 1 && lostReplicas === undefined);

@@ -3,7 +3,7 @@ import { callPeer, type PeerHandler } from '@streambus/broker-api';
 import { apis, type ListOffsetsRequestInput } from '@streambus/kafka';
 import type { MetadataStore } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
-import { type Clock, fallbackTo } from '@streambus/runtime';
+import { type Clock, fallbackTo, withDeadline } from '@streambus/runtime';
 import type { PartitionManager } from '../manager/partition-manager.ts';
 
 /** A broker that does not respond within this time is assumed to have compacted nothing. */
@@ -39,15 +39,10 @@ export function createCompactionProgress({ nodeId, store, peers, clock }: Compac
     const replicas = store.state.topics.get(partition.topic)?.partitions[partition.partition]?.replicas ?? [];
     const others = replicas.filter((id) => id !== nodeId);
     if (others.length === 0) return [];
-    const late = new AbortController();
-    const timer = clock.setTimer(timeoutMs, () => late.abort(new Error(`no response within ${timeoutMs} ms`)));
-    try {
-      const until = AbortSignal.any([signal, late.signal]);
-      // An unavailable replica may still have records that a tombstone deletes, so the tombstone must stay.
-      return await Promise.all(others.map((id) => ask(id, partition, until).catch(fallbackTo(0))));
-    } finally {
-      timer.cancel();
-    }
+    // An unavailable replica may still have records that a tombstone deletes, so the tombstone must stay.
+    const askAll = (until: AbortSignal) =>
+      Promise.all(others.map((id) => ask(id, partition, until).catch(fallbackTo(0))));
+    return await withDeadline(askAll, { clock, timeoutMs, signal });
   };
 }
 

@@ -2,7 +2,7 @@ import type { PeerRpc } from '@streambus/broker-api';
 import { callPeer, describeReplicas, type PeerHandler } from '@streambus/broker-api';
 import type { RequestOf, ResponseInputOf } from '@streambus/kafka';
 import type { MetadataState, MetadataStore, Partition, TopicPartition } from '@streambus/metadata';
-import { type Clock, nextTurn, reportIfProgrammingError } from '@streambus/runtime';
+import { type Clock, nextTurn, reportIfProgrammingError, withDeadline } from '@streambus/runtime';
 import type { PartitionManager } from '../manager/partition-manager.ts';
 
 /** A replica with its offsets. */
@@ -54,17 +54,15 @@ export function createReplicaPositions(dependencies: ReplicaPositionsDependencie
     withinMs: number,
   ): Promise<readonly ReplicaDescription[]> => {
     if (brokerId === nodeId) return ownReplicas(dependencies, topics);
-    const late = new AbortController();
-    const timer = clock.setTimer(withinMs, () => late.abort(new Error(`no response within ${withinMs} ms`)));
+    const call = (signal: AbortSignal) =>
+      callPeer(peers, brokerId, { api: describeReplicas, version: 0 }, { topics }, signal);
     try {
-      const response = await callPeer(peers, brokerId, { api: describeReplicas, version: 0 }, { topics }, late.signal);
+      const response = await withDeadline(call, { clock, timeoutMs: withinMs });
       return response.replicas;
     } catch (thrown) {
       reportIfProgrammingError(thrown);
       // The positions from the other brokers are useful even without this broker's.
       return [];
-    } finally {
-      timer.cancel();
     }
   };
 

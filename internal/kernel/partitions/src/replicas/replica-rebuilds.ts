@@ -11,6 +11,7 @@ import {
   partitionKey,
   reportIfProgrammingError,
   toError,
+  withDeadline,
 } from '@streambus/runtime';
 import { damagedDirectoryOf } from '../disk/damaged-files.ts';
 import type { HighWatermarks } from '../disk/high-watermarks.ts';
@@ -203,15 +204,16 @@ export class ReplicaRebuilds {
     fromOffset: number,
   ): Promise<Surviving> {
     const { peers, clock } = this.#dependencies;
-    const late = new AbortController();
-    const timer = clock.setTimer(responseTimeoutMs, () => late.abort(new Error(`broker ${brokerId} does not respond`)));
-    try {
-      const request = { topic, topicId, partition, fromOffset, wantedBytes };
-      const signal = AbortSignal.any([late.signal, this.#stopping.signal]);
-      return await callPeer(peers, brokerId, { api: readSurvivingRecords, version: 0 }, request, signal);
-    } finally {
-      timer.cancel();
-    }
+    const request = { topic, topicId, partition, fromOffset, wantedBytes };
+    const call = (signal: AbortSignal) =>
+      callPeer(peers, brokerId, { api: readSurvivingRecords, version: 0 }, request, signal);
+    const timeoutError = (): Error => new Error(`broker ${brokerId} does not respond`);
+    return await withDeadline(call, {
+      clock,
+      timeoutMs: responseTimeoutMs,
+      timeoutError,
+      signal: this.#stopping.signal,
+    });
   }
 
   /** Logs each reason once, because attempts are repeated. */

@@ -8,7 +8,7 @@ import {
 } from '@streambus/broker-api';
 import { type Broker, highestLevelOf, type MetadataStore } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
-import { type Clock, fallbackTo } from '@streambus/runtime';
+import { type Clock, fallbackTo, withDeadline } from '@streambus/runtime';
 import type { SpaceMonitor } from './space-monitor.ts';
 
 const timeoutMs = 2000;
@@ -108,17 +108,16 @@ export class ClusterDisks {
     const { monitor, store, peers, clock } = this.#dependencies;
     await monitor.measure();
     const disks = this.#own();
-    const late = new AbortController();
-    const timer = clock.setTimer(timeoutMs, () => late.abort(new Error(`no response within ${timeoutMs} ms`)));
-    const ask = async (brokerId: number): Promise<readonly DiskReport[]> => {
+    const ask = async (brokerId: number, signal: AbortSignal): Promise<readonly DiskReport[]> => {
       if (brokerId === this.#nodeId) return disks;
       if (highestLevelOf(store.state.brokers.get(brokerId)) < diskRequestsFromLevel) return [];
-      const response = await callPeer(peers, brokerId, { api: exchangeDisks, version: 0 }, { disks }, late.signal);
+      const response = await callPeer(peers, brokerId, { api: exchangeDisks, version: 0 }, { disks }, signal);
       this.#note(brokerId, response.disks[0]);
       return response.disks;
     };
-    const reports = await Promise.all(Array.from(store.state.brokers.keys(), (id) => ask(id).catch(fallbackTo([]))));
-    timer.cancel();
+    const askAll = (signal: AbortSignal) =>
+      Promise.all(Array.from(store.state.brokers.keys(), (id) => ask(id, signal).catch(fallbackTo([]))));
+    const reports = await withDeadline(askAll, { clock, timeoutMs });
     return reports.flat().sort((one, other) => one.brokerId - other.brokerId);
   }
 

@@ -5,12 +5,12 @@ import { PartitionError, type RemoteBatches, type RemoteRecords } from '@streamb
 import {
   type Clock,
   type Disk,
-  delay,
   type Logger,
   partitionKey,
   reportIfProgrammingError,
   rethrowProgrammingError,
   toError,
+  withDeadline,
 } from '@streambus/runtime';
 import { BackupError } from '../format/backup-error.ts';
 import type { OffsetRange } from '../format/listing.ts';
@@ -162,12 +162,9 @@ export class RemoteStorage {
 
   /** A slow download continues after the timeout, so that the next read finds the segment on disk. */
   async #inTime(response: Promise<RemoteBatches>): Promise<RemoteBatches | undefined> {
-    const enough = new AbortController();
-    const timeout = delay(this.#dependencies.clock, this.#options.maxWaitMs(), enough.signal).catch(() => {});
     try {
-      return (await Promise.race([response, timeout])) ?? undefined;
+      return await withDeadline(response, { clock: this.#dependencies.clock, timeoutMs: this.#options.maxWaitMs() });
     } finally {
-      enough.abort();
       // No caller awaits the result any more.
       response.catch(reportIfProgrammingError);
     }

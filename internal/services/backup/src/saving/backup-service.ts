@@ -1,6 +1,6 @@
 import { transactionsTopicName } from '@streambus/kafka';
 import { type MetadataState, metadataLevel, safeguardsFromLevel } from '@streambus/metadata';
-import { defer, delay, partitionKey, reportIfProgrammingError, SerialQueue } from '@streambus/runtime';
+import { partitionKey, reportIfProgrammingError, SerialQueue, withDeadline } from '@streambus/runtime';
 import { cleanBackup } from '../cleaning/clean-backup.ts';
 import { CleaningSchedule } from '../cleaning/cleaning-schedule.ts';
 import { partitionPrefix } from '../format/keys.ts';
@@ -71,7 +71,7 @@ export class BackupService {
   readonly #segments = new SerialQueue();
   readonly #tasks: RepeatedTasks;
   /** Resolves when the first pass has ended, with or without success. */
-  readonly #firstPass = defer<void>();
+  readonly #firstPass = Promise.withResolvers<void>();
   #running: Promise<unknown> | undefined;
   /** Monotonic time up to which everything is saved. */
   #completeMs: number;
@@ -259,15 +259,9 @@ export class BackupService {
   }
 
   /** @returns undefined if the work fails or takes longer */
-  async #waitFor<Result>(work: Promise<Result> | undefined, atMostMs: number): Promise<Result | undefined> {
-    const enough = new AbortController();
-    const timeout = delay(this.#dependencies.clock, Math.max(0, atMostMs), enough.signal).catch(() => {});
-    const result = await Promise.race([
-      timeout,
-      work?.catch((thrown: unknown) => void reportIfProgrammingError(thrown)),
-    ]);
-    enough.abort();
-    return result ?? undefined;
+  #waitFor<Result>(work: Promise<Result> | undefined, atMostMs: number): Promise<Result | undefined> {
+    const result = work?.catch((thrown: unknown) => void reportIfProgrammingError(thrown));
+    return withDeadline(result, { clock: this.#dependencies.clock, timeoutMs: Math.max(0, atMostMs) });
   }
 
   /**

@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, defer, delay, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { type Clock, type Deferred, delay, reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { FailureLog } from './failure-log.ts';
 
 /** Infrequent work is retried within this time, because a failure is reported until the work succeeds. */
@@ -36,7 +36,7 @@ export class RepeatedTasks {
       const beganMs = clock.monotonicMs();
       const awaited = this.#tasks.get(what)?.next;
       const wakeup = new AbortController();
-      this.#tasks.set(what, { wakeup, next: defer() });
+      this.#tasks.set(what, { wakeup, next: Promise.withResolvers() });
       const hasSucceeded = await this.#run(what, work);
       awaited?.resolve(hasSucceeded);
       const restMs = (hasSucceeded ? everyMs : Math.min(everyMs, maxRetryDelayMs)) - (clock.monotonicMs() - beganMs);

@@ -1,6 +1,5 @@
 import type { MetadataState, Topic } from '@streambus/metadata';
-import { type Clock, delay, fallbackTo, type Logger, partitionKey } from '@streambus/runtime';
-import { withTimeout } from '@streambus/service/tasks';
+import { type Clock, delay, fallbackTo, type Logger, onAbort, partitionKey, withDeadline } from '@streambus/runtime';
 import { nameMany } from '../restoring/describe-losses.ts';
 
 export interface DeletionDependencies {
@@ -45,14 +44,15 @@ export async function saveBeforeDeletion(
     });
     return Promise.all(asked);
   };
-  await withTimeout(clock, { timeoutMs: Math.min(timeoutMs, maxWaitMs) }, async (signal) => {
-    const timeout = new Promise((resolve) => signal.addEventListener('abort', resolve));
+  const askUntilDone = async (signal: AbortSignal): Promise<void> => {
+    const timeout = new Promise<void>((resolve) => onAbort(signal, resolve));
     while (!signal.aborted) {
       await Promise.race([askAll(signal), timeout]);
       if (isDone()) return;
       await delay(clock, backoffMs, signal).catch(() => {});
     }
-  });
+  };
+  await withDeadline(askUntilDone, { clock, timeoutMs: Math.min(timeoutMs, maxWaitMs) });
   if (isDone()) return true;
   logger.warn(
     { partitions: nameMany(findUnsaved().map(({ name }) => name)), brokers: findUnflushed() },

@@ -1,7 +1,6 @@
 import { callPeer, type PeerHandler, type PeerRpc, readClock } from '@streambus/broker-api';
 import type { MetadataStore } from '@streambus/metadata';
-import { type Clock, type Logger, reportIfProgrammingError, type Timer } from '@streambus/runtime';
-import { withTimeout } from '@streambus/service/tasks';
+import { type Clock, type Logger, reportIfProgrammingError, type Timer, withDeadline } from '@streambus/runtime';
 
 const compareEveryMs = 30_000;
 /**
@@ -107,9 +106,8 @@ export class ClusterClock implements Clock {
     const { clock, peers } = this.#dependencies;
     const askedMs = clock.monotonicMs();
     try {
-      const { wallTimeMs } = await withTimeout(clock, { timeoutMs: responseTimeoutMs }, (signal) =>
-        callPeer(peers, broker, { api: readClock, version: 0 }, {}, signal),
-      );
+      const ask = (signal: AbortSignal) => callPeer(peers, broker, { api: readClock, version: 0 }, {}, signal);
+      const { wallTimeMs } = await withDeadline(ask, { clock, timeoutMs: responseTimeoutMs });
       return wallTimeMs - (askedMs + clock.monotonicMs()) / 2;
     } catch (thrown) {
       reportIfProgrammingError(thrown);

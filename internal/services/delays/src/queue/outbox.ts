@@ -3,7 +3,6 @@ import {
   Backoff,
   type Clock,
   type Deferred,
-  defer,
   delay,
   type Logger,
   type Random,
@@ -127,7 +126,7 @@ export class Outbox {
    * its due time. @throws RefusedAppend
    */
   addEarly(offset: number): Promise<void> {
-    const stored = defer<void>();
+    const stored = Promise.withResolvers<void>();
     this.#early.set(offset, stored);
     this.add([offset]);
     return stored.promise;

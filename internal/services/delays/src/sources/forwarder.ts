@@ -1,7 +1,7 @@
 import { callPeer, collectDelays, type PeerHandler, type PeerRpc } from '@streambus/broker-api';
 import { delaysTopicName, errorCode, errorName } from '@streambus/kafka';
 import type { MetadataStore } from '@streambus/metadata';
-import { type Clock, rethrowProgrammingError } from '@streambus/runtime';
+import { type Clock, rethrowProgrammingError, withDeadline } from '@streambus/runtime';
 import { type DelayQueues, queueOf } from '../queue/delay-queues.ts';
 import type { Collected, CollectedRecords } from '../queue/record-intake.ts';
 import type { TargetPartition } from '../records/stored-records.ts';
@@ -66,33 +66,25 @@ export class Forwarder {
     if (leader === undefined) return { error: 'LEADER_NOT_AVAILABLE', position: undefined };
     if (leader === nodeId) return queues.collect(queue, collected);
     const { topicId, partition, leaderEpoch, from, to, records, idCount = 0 } = collected;
-    const late = new AbortController();
-    const timer = clock.setTimer(forwardTimeoutMs, () => late.abort());
+    const fields = {
+      topicId,
+      partition,
+      leaderEpoch,
+      fromOffset: from?.offset ?? -1,
+      fromCount: from?.count ?? 0,
+      toOffset: to.offset,
+      toCount: from === undefined ? idCount : to.count,
+      records: [...records],
+    };
+    const call = (until: AbortSignal) => callPeer(peers, leader, request, fields, until);
     try {
-      const response = await callPeer(
-        peers,
-        leader,
-        request,
-        {
-          topicId,
-          partition,
-          leaderEpoch,
-          fromOffset: from?.offset ?? -1,
-          fromCount: from?.count ?? 0,
-          toOffset: to.offset,
-          toCount: from === undefined ? idCount : to.count,
-          records: [...records],
-        },
-        AbortSignal.any([signal, late.signal]),
-      );
+      const response = await withDeadline(call, { clock, timeoutMs: forwardTimeoutMs, signal });
       const { errorCode: code, offset, count, duplicates } = response;
       const position = offset < 0 ? undefined : { leaderEpoch: response.leaderEpoch, offset, count };
       return { error: errorName(code), position, duplicates };
     } catch (thrown) {
       rethrowProgrammingError(thrown);
       return { error: 'NETWORK_EXCEPTION', position: undefined };
-    } finally {
-      timer.cancel();
     }
   }
 

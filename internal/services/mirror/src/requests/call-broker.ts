@@ -1,7 +1,7 @@
 import { callPeer, commonVersion, manageMirrors } from '@streambus/broker-api';
 import type { RequestOf, ResponseOf } from '@streambus/kafka';
 import { highestLevelOf } from '@streambus/metadata';
-import { reportIfProgrammingError } from '@streambus/runtime';
+import { reportIfProgrammingError, withDeadline } from '@streambus/runtime';
 import type { MirrorDependencies } from '../ports/dependencies.ts';
 
 /** Sends a mirror request to another broker. @returns undefined if it does not respond in time */
@@ -11,15 +11,11 @@ export async function callBroker(
   request: RequestOf<typeof manageMirrors>,
   timeoutMs: number,
 ): Promise<ResponseOf<typeof manageMirrors> | undefined> {
-  const late = new AbortController();
-  const timer = clock.setTimer(timeoutMs, () => late.abort(new Error(`no response within ${timeoutMs} ms`)));
   try {
     const version = commonVersion(manageMirrors, highestLevelOf(store.state.brokers.get(broker)));
-    return await callPeer(peers, broker, version, request, late.signal);
+    return await withDeadline((signal) => callPeer(peers, broker, version, request, signal), { clock, timeoutMs });
   } catch (thrown) {
     reportIfProgrammingError(thrown);
     return undefined;
-  } finally {
-    timer.cancel();
   }
 }

@@ -1,7 +1,7 @@
-import { ClientError, withinDeadline } from '@streambus/client/parts';
+import { ClientError } from '@streambus/client/parts';
 import { offsetsTopicName } from '@streambus/kafka';
 import { metadataFeature, safeguardsFromLevel, type Topic } from '@streambus/metadata';
-import { delay } from '@streambus/runtime';
+import { delay, withDeadline } from '@streambus/runtime';
 import { adoptRules } from '../acls/existing-rules.ts';
 import { findDeleted } from '../comparison/find-deleted.ts';
 import { findLeftOut } from '../comparison/find-left-out.ts';
@@ -209,7 +209,7 @@ export class Comparison implements Disposable {
     try {
       if (timeoutMs === undefined) return await work();
       const timeoutError = () => new ClientError('CLIENT_TIMEOUT', `the comparison timed out after ${timeoutMs} ms`);
-      return await withinDeadline(work(), { clock: this.#dependencies.clock, timeoutMs, timeoutError });
+      return await withDeadline(work(), { clock: this.#dependencies.clock, timeoutMs, timeoutError });
     } catch (thrown) {
       if (!(thrown instanceof ClientError)) throw thrown;
       if (!isTemporary(thrown)) this.#failure = thrown;

@@ -1,5 +1,5 @@
 import type { Partition } from '@streambus/replication';
-import { type Clock, createLimiter, delay } from '@streambus/runtime';
+import { type Clock, createLimiter, withDeadline } from '@streambus/runtime';
 
 type RemotePartition = Pick<Partition, 'confirmRemote' | 'earliestOffset' | 'logStartOffset'>;
 
@@ -28,9 +28,7 @@ export class RemoteCheck {
     if (this.#clock.monotonicMs() < (this.#confirmedUntilMs.get(partition) ?? Number.NEGATIVE_INFINITY)) return '';
     const running = this.#running.get(partition) ?? this.#confirm(partition);
     this.#running.set(partition, running);
-    const ended = new AbortController();
-    const timeout = delay(this.#clock, waitMs, ended.signal).catch(() => {});
-    const isConfirmed = await Promise.race([running, timeout]).finally(() => ended.abort());
+    const isConfirmed = await withDeadline(running, { clock: this.#clock, timeoutMs: waitMs });
     if (isConfirmed === true) return '';
     const why = isConfirmed === false ? 'lacks some of them or is unavailable' : 'has not confirmed them yet';
     return `offsets ${earliestOffset} to ${logStartOffset - 1} are only in the remote storage of this cluster, which ${why}; see "streambus backup status"`;

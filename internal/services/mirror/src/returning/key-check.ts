@@ -1,6 +1,6 @@
 import { copiedOffsetsOf, isBeforeTruncation, isQueue, type Topic } from '@streambus/metadata';
 import type { Partition } from '@streambus/replication';
-import { delay, reportIfProgrammingError, SerialQueue } from '@streambus/runtime';
+import { reportIfProgrammingError, SerialQueue, withDeadline } from '@streambus/runtime';
 import { PartitionNotes } from '../copying/partition-notes.ts';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import { copyAgainAdvice } from '../ports/advice.ts';
@@ -82,13 +82,7 @@ export class KeyCheck {
       this.#refusals.delete(partition);
       this.#checks.set(partition, check);
     }
-    const ended = new AbortController();
-    const late = delay(this.#dependencies.clock, waitMs, ended.signal).then(
-      () => undefined,
-      () => undefined,
-    );
-    const verdict = await Promise.race([check.verdict, late]);
-    ended.abort();
+    const verdict = await withDeadline(check.verdict, { clock: this.#dependencies.clock, timeoutMs: waitMs });
     if (verdict?.isFinal === false) this.#checks.delete(partition);
     return verdict?.problem ?? 'is still being compared with the source cluster';
   }

@@ -4,7 +4,6 @@ import {
   type Clock,
   createTurns,
   type Deferred,
-  defer,
   delay,
   fallbackTo,
   type Logger,
@@ -112,7 +111,7 @@ export class QueueLog {
   whenApplied(offset: number): Promise<void> {
     if (this.isOver) return Promise.reject(notLeader(this.#dependencies.partition));
     if (this.#settledOffset >= offset && !this.#isTrimmed) return Promise.resolve();
-    const applied = defer<void>();
+    const applied = Promise.withResolvers<void>();
     this.#waiters.push({ offset, applied });
     this.#follow();
     return applied.promise;
@@ -215,7 +214,7 @@ export class QueueLog {
   #nextWrite(): Write {
     const last = this.#writes.at(-1);
     if (last !== undefined && last.bytes < maxChangeBytes) return last;
-    const write: Write = { changes: [], moved: [], applied: defer(), bytes: 0 };
+    const write: Write = { changes: [], moved: [], applied: Promise.withResolvers(), bytes: 0 };
     write.applied.promise.catch(fallbackTo(undefined));
     this.#writes.push(write);
     if (!this.#isWriterRunning) {

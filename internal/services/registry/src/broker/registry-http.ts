@@ -2,15 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import { ConnectionStream, parseBasicAuth } from '@streambus/admin-listener';
 import { type AdminEnvironment, createHttpServer, type HttpServer } from '@streambus/admin-listener/http-server';
 import { formatClient } from '@streambus/cluster';
-import {
-  assert,
-  type Clock,
-  defer,
-  delay,
-  formatAddress,
-  type Logger,
-  reportIfProgrammingError,
-} from '@streambus/runtime';
+import { assert, type Clock, delay, formatAddress, type Logger, reportIfProgrammingError } from '@streambus/runtime';
 import type { Principal, SaslExchange } from '@streambus/security';
 import type { HttpClient, LoginClient, LoginService } from '@streambus/server';
 import { type Context, Hono } from 'hono';
@@ -85,7 +77,7 @@ export class RegistryHttp {
     assert(session !== undefined, 'connections come from serve()');
     session.open += 1;
     const closed = new AbortController();
-    const ended = defer<void>();
+    const ended = Promise.withResolvers<void>();
     outgoing.once('close', () => {
       closed.abort(new Error('the client has closed its connection'));
       ended.resolve();

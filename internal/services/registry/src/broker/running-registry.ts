@@ -2,9 +2,8 @@ import { answerRegistry, BrokerError, callPeer } from '@streambus/broker-api';
 import { formatClient } from '@streambus/cluster';
 import { type Compression, schemasTopicName } from '@streambus/kafka';
 import { metadataLevel } from '@streambus/metadata';
-import { assert, delay, StreamBusError } from '@streambus/runtime';
+import { assert, delay, StreamBusError, withDeadline } from '@streambus/runtime';
 import { type AccessClient, type Authorizer, type Operation, registryResource } from '@streambus/security';
-import { withTimeout } from '@streambus/service/tasks';
 import { Registry } from '../api/registry.ts';
 import { decodeJson, encodeJson } from '../base/long-json.ts';
 import { maxCharactersIn } from '../base/text-budget.ts';
@@ -161,8 +160,10 @@ export class RunningRegistry {
   async #send(leader: number, request: RegistryRequest, client: AccessClient): Promise<RegistryResponse | undefined> {
     const { clock, peers } = this.#context;
     const passed = { client: formatClient(client), request: await encodeJson(clock, request) };
-    const { response } = await withTimeout(clock, { timeoutMs: forwardMs, signal: this.#stopping.signal }, (signal) =>
-      callPeer(peers, leader, { api: answerRegistry, version: 0 }, passed, signal),
+    const timeoutError = (): Error => new Error(`there was no response within ${forwardMs} ms`);
+    const { response } = await withDeadline(
+      (signal) => callPeer(peers, leader, { api: answerRegistry, version: 0 }, passed, signal),
+      { clock, timeoutMs: forwardMs, timeoutError, signal: this.#stopping.signal },
     );
     return response === null ? undefined : ((await decodeJson(clock, response)) as RegistryResponse);
   }

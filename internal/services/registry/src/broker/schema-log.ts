@@ -12,13 +12,13 @@ import type { Partition, RefusedBatch } from '@streambus/replication';
 import {
   type Clock,
   createTurns,
-  defer,
   delay,
   reportIfProgrammingError,
   rethrowProgrammingError,
   toError,
+  untilAborted,
+  withDeadline,
 } from '@streambus/runtime';
-import { withTimeout } from '@streambus/service/tasks';
 import type { SchemaChunk, SchemaLog, SchemaRecord, StoredSchemaRecord } from '../ports/schema-log.ts';
 import { SchemaLogError } from '../ports/schema-log-error.ts';
 import { mayLackIds } from './may-lack-ids.ts';
@@ -49,9 +49,9 @@ export function createSchemaLog(context: RegistryContext, compression: Compressi
         if (!existing.has(schemasTopicName)) return 0;
       }
       const range = { fromOffset: -1, waitMs: leaderTimeoutMs };
-      const part = await withTimeout(clock, { timeoutMs: leaderTimeoutMs }, (signal) =>
-        readFromLeader(context, range, signal),
-      );
+      const timeoutError = (): Error => new Error(`there was no response within ${leaderTimeoutMs} ms`);
+      const deadline = { clock, timeoutMs: leaderTimeoutMs, timeoutError };
+      const part = await withDeadline((signal) => readFromLeader(context, range, signal), deadline);
       if (part === undefined) throw new SchemaLogError('UNAVAILABLE', `${schemasTopicName} has no leader`);
       return part.endOffset;
     },
@@ -137,6 +137,7 @@ async function follow(
   const unsubscribe = store.subscribe(() => {
     if (leaderOf(context) !== leader) deposed.abort();
   });
+  // biome-ignore lint/plugin: a change of the leader aborts the same signal.
   const late = clock.setTimer(2 * followMs, () => deposed.abort());
   try {
     const range = { fromOffset, waitMs: followMs };
@@ -182,20 +183,17 @@ function identityOf({ state }: Pick<MetadataStore, 'state'>): string | undefined
 
 /** Resolves when the topic exists. */
 async function whenKnown(store: MetadataStore, signal: AbortSignal): Promise<string> {
-  const known = defer<string>();
+  const known = Promise.withResolvers<string>();
   const look = (): void => {
     const identity = identityOf(store);
     if (identity !== undefined) known.resolve(identity);
   };
-  const onAbort = (): void => known.reject(signal.reason);
   signal.throwIfAborted();
-  signal.addEventListener('abort', onAbort, { once: true });
   const unsubscribe = store.subscribe(look);
   look();
   try {
-    return await known.promise;
+    return await untilAborted(known.promise, signal);
   } finally {
     unsubscribe();
-    signal.removeEventListener('abort', onAbort);
   }
 }

@@ -1,7 +1,7 @@
 import { callPeer, readSchemas } from '@streambus/broker-api';
 import { schemasTopicName } from '@streambus/kafka';
 import type { Partition } from '@streambus/replication';
-import { type Clock, defer } from '@streambus/runtime';
+import { type Clock, withDeadline } from '@streambus/runtime';
 import type { ServiceContext } from '@streambus/service';
 
 /** Parts of the broker that the registry uses. */
@@ -92,19 +92,14 @@ async function whenChanged(
 ): Promise<void> {
   signal.throwIfAborted();
   if (holds() || waitMs <= 0) return;
-  const done = defer<void>();
+  const done = Promise.withResolvers<void>();
   const look = (): void => {
     if (holds()) done.resolve();
   };
-  const onAbort = (): void => done.reject(signal.reason);
   const stops = [partition.onHighWatermark(look), partition.onLogEnd(look)];
-  const timer = clock.setTimer(waitMs, () => done.resolve());
-  signal.addEventListener('abort', onAbort, { once: true });
   try {
-    await done.promise;
+    await withDeadline(done.promise, { clock, timeoutMs: waitMs, signal });
   } finally {
-    timer.cancel();
-    signal.removeEventListener('abort', onAbort);
     for (const stop of stops) stop();
   }
 }

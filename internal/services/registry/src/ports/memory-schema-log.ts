@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, defer, untilAborted } from '@streambus/runtime';
+import { type Clock, type Deferred, untilAborted } from '@streambus/runtime';
 import type { SchemaChunk, SchemaLog, SchemaRecord, StoredSchemaRecord } from './schema-log.ts';
 import { SchemaLogError } from './schema-log-error.ts';
 
@@ -23,7 +23,7 @@ interface Shared {
 
 /** Creates a log in memory. @param records - its initial records */
 export function createMemorySchemaLog(clock: Clock, records: readonly SchemaRecord[] = []): MemorySchemaLog {
-  const shared: Shared = { clock, records: [], changed: defer() };
+  const shared: Shared = { clock, records: [], changed: Promise.withResolvers() };
   append(shared, records, 0);
   return createView(shared, true);
 }
@@ -31,7 +31,7 @@ export function createMemorySchemaLog(clock: Clock, records: readonly SchemaReco
 function createView(shared: Shared, isLeader: boolean): MemorySchemaLog {
   const notify = (): void => {
     const { changed } = shared;
-    shared.changed = defer();
+    shared.changed = Promise.withResolvers();
     changed.resolve();
   };
   return {

@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, defer, InvariantError, type Timer } from '@streambus/runtime';
+import { type Clock, type Deferred, InvariantError, type Timer } from '@streambus/runtime';
 import { SchemaError } from '@streambus/schemas';
 import { RegistryError, refuse } from '../base/registry-error.ts';
 import { countCharacters } from './count-characters.ts';
@@ -103,7 +103,7 @@ export class SchemaPool {
     if (waiting.length >= maxWaitingPerOwner)
       refuse('TOO_MANY_REQUESTS', `${maxWaitingPerOwner} tasks of this client are waiting; try again later`);
     const maxCpuMs = this.#maxCpuMs ?? cpuMsOfKinds[kind];
-    const task: Task = { kind, owner, request: { name, parameters, maxCpuMs }, done: defer() };
+    const task: Task = { kind, owner, request: { name, parameters, maxCpuMs }, done: Promise.withResolvers() };
     waiting.push(task);
     this.#waiting.set(owner, waiting);
     this.#dispatch();

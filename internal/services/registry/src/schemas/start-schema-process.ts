@@ -2,7 +2,6 @@ import { spawn } from 'node:child_process';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { deserialize } from 'node:v8';
-import { defer } from '@streambus/runtime';
 import type { ProcessLimits } from './process-limits.ts';
 import { decodeFrameHeader, encodeFrame, frameHeaderBytes, type WorkReply, type WorkRequest } from './work-messages.ts';
 
@@ -46,7 +45,7 @@ function spawnProcess(limits: ProcessLimits, onReply: (reply: WorkReply) => void
     env: childEnvironment(),
     windowsHide: true,
   });
-  const end = defer<ProcessEnd>();
+  const end = Promise.withResolvers<ProcessEnd>();
   let errorOutput = '';
   child.on('error', (error) => end.resolve({ cause: error.message, errorOutput }));
   child.on('close', (code, signal) => end.resolve({ cause: signal ?? `exit code ${code}`, errorOutput }));

@@ -151,6 +151,7 @@ async function firstInOrder(attempts: readonly Promise<Contact>[]): Promise<Cont
   const fastest = await Promise.any(attempts);
   if (attempts.length === 1) return fastest;
   const late = Promise.withResolvers<never>();
+  // biome-ignore lint/plugin: all attempts share this timer.
   const timer = nodeClock.setTimer(headStartMs, () => late.reject(new Error('another broker responds sooner')));
   try {
     for (const attempt of attempts) {

@@ -1,6 +1,6 @@
 import type { Producer } from '@streambus/client/tools';
 import { partitionOfKey } from '@streambus/kafka';
-import { type Deferred, defer, toError } from '@streambus/runtime';
+import { type Deferred, toError } from '@streambus/runtime';
 import { bytesOf, type RecordContent } from '../records/record.ts';
 
 /** A record to send. */
@@ -69,7 +69,7 @@ export function createRecordSender(
   };
   const wait = async (bytes: number): Promise<void> => {
     if (waitingBytes <= bytes) return;
-    below = { bytes, reached: defer<void>() };
+    below = { bytes, reached: Promise.withResolvers<void>() };
     await below.reached.promise;
   };
   const choosePartition = (key: Uint8Array | null, count: number): number =>

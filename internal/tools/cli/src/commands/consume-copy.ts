@@ -1,3 +1,4 @@
+import { withDeadline } from '@streambus/runtime';
 import type { CliContext } from '../base/context.ts';
 import type { RecordDecoder } from '../client/schemas/decode-records.ts';
 import { advise, warn } from '../output/warning.ts';
@@ -17,11 +18,12 @@ export async function copyRecords(
   if (filter?.advice !== undefined) warn(context, `--filter: ${filter.advice}`, 'SB_AMBIGUOUS_FILTER');
   let mayNeedDecoding = filter !== undefined && decode !== true;
   while (left > 0) {
-    const next = source.next();
-    const records = await (timeoutMs === undefined ? next : within(next, timeoutMs, context));
-    if (records === timedOut && exitOnEnd === true)
+    const next = source.next().then((records) => ({ records }));
+    const arrived = await (timeoutMs === undefined ? next : withDeadline(next, { clock: context.clock, timeoutMs }));
+    if (arrived === undefined && exitOnEnd === true)
       throw new Error(`no record arrived for ${timeoutMs} ms (--timeout-ms), and the end was not reached`);
-    if (records === undefined || records === timedOut) return;
+    const records = arrived?.records;
+    if (records === undefined) return;
     const shown = decoder === undefined ? records : await decoder.decode(records);
     if (mayNeedDecoding && records.some(hasSchema)) {
       advise(
@@ -46,20 +48,4 @@ export async function copyRecords(
 function hasSchema(record: ConsumedRecord): boolean {
   const { value } = record;
   return (value?.[0] === 0 && value.length >= 5) || schemaHeaderOf(record, 'value') !== undefined;
-}
-
-const timedOut = Symbol('timed out');
-
-async function within<Value>(
-  value: Promise<Value>,
-  timeoutMs: number,
-  { clock }: CliContext,
-): Promise<Value | typeof timedOut> {
-  const late = Promise.withResolvers<typeof timedOut>();
-  const timer = clock.setTimer(timeoutMs, () => late.resolve(timedOut));
-  try {
-    return await Promise.race([value, late.promise]);
-  } finally {
-    timer.cancel();
-  }
 }

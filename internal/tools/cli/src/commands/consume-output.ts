@@ -1,5 +1,5 @@
 import type { Writable } from 'node:stream';
-import { toError } from '@streambus/runtime';
+import { onAbort, toError } from '@streambus/runtime';
 import { CliError } from '../base/errors.ts';
 import { toTerminalBytes } from '../output/terminal-text.ts';
 import type { ConsumedRecord } from '../records/record.ts';
@@ -28,10 +28,9 @@ export function createRecordOutput(
 function written(stdout: Writable, bytes: Buffer, stop: AbortSignal): Promise<Error | null | undefined> {
   return new Promise((resolve, reject) => {
     stop.throwIfAborted();
-    const giveUp = (): void => reject(toError(stop.reason));
-    stop.addEventListener('abort', giveUp, { once: true });
+    const stopListening = onAbort(stop, () => reject(toError(stop.reason)));
     stdout.write(bytes, (error) => {
-      stop.removeEventListener('abort', giveUp);
+      stopListening();
       resolve(error);
     });
   });

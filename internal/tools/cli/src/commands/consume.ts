@@ -1,5 +1,5 @@
 import { Duplex } from 'node:stream';
-import { manualPage } from '@streambus/runtime';
+import { manualPage, untilAborted } from '@streambus/runtime';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
@@ -168,7 +168,7 @@ async function printRecords(
   try {
     // Connecting may take long, and can be cancelled at any time because nothing has been read yet.
     const opening = openSource(topics, { ...options, from, onProblem }, connection, context, stop.signal);
-    source = await Promise.race([opening, rejectionOf(stop.signal)]);
+    source = await untilAborted(opening, stop.signal);
     if (options.decode || options.schemaDigests) decoder = await openDecoder(options, connection, context, onProblem);
     if (isWaiting(options, from, context)) context.stderr.write(waitingHint);
     if (isSavingDecoded(options, context)) advise(context, decodedHint, 'SB_EXPORT_DECODED');
@@ -226,11 +226,4 @@ const decodedHint = '--decode drops the schema ids; to import this output, give 
 /** Whether a person redirects output that looks like a lossless export. */
 function isSavingDecoded({ decode, json, jsonValues }: ConsumeOptions, { stdout, stderr }: CliContext): boolean {
   return decode === true && json === true && !jsonValues && stdout.isTTY !== true && stderr.isTTY === true;
-}
-
-function rejectionOf(signal: AbortSignal): Promise<never> {
-  return new Promise((_, reject) => {
-    if (signal.aborted) reject(signal.reason);
-    else signal.addEventListener('abort', () => reject(signal.reason), { once: true });
-  });
 }

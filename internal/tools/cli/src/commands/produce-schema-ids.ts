@@ -1,4 +1,4 @@
-import { fallbackTo, rethrowProgrammingError, toError } from '@streambus/runtime';
+import { fallbackTo, rethrowProgrammingError, toError, withDeadline } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { CliError } from '../base/errors.ts';
 import type { ClientConnection } from '../client/client-connection.ts';
@@ -148,15 +148,15 @@ async function hasOriginal(connection: ClientConnection, { record, part }: IdSam
   const start = Number(offset);
   if (topic === undefined || partition === undefined || !Number.isSafeInteger(start) || start < 0) return false;
   await using cluster = await openClient(connection, { timeoutMs: readTimeoutMs });
-  // Reading would wait for a partition without a leader.
-  const late = new AbortController();
-  const timer = nodeClock.setTimer(readTimeoutMs, () => late.abort());
-  using _ = { [Symbol.dispose]: () => timer.cancel() };
   const options = { partitions: [partition], from: { [partition]: start }, maxAheadBytes: 1024 * 1024 };
-  for await (const stored of cluster.read(topic, { ...options, until: 'end', signal: late.signal })) {
-    const isSameTime = record.timestamp === undefined || Number(record.timestamp) === stored.timestamp;
-    const bytes = stored[part];
-    return stored.offset === start && isSameTime && bytes !== null && record[part]?.equals(bytes) === true;
-  }
-  return false;
+  const compare = async (signal: AbortSignal): Promise<boolean> => {
+    for await (const stored of cluster.read(topic, { ...options, until: 'end', signal })) {
+      const isSameTime = record.timestamp === undefined || Number(record.timestamp) === stored.timestamp;
+      const bytes = stored[part];
+      return stored.offset === start && isSameTime && bytes !== null && record[part]?.equals(bytes) === true;
+    }
+    return false;
+  };
+  // Reading would wait for a partition without a leader.
+  return await withDeadline(compare, { clock: nodeClock, timeoutMs: readTimeoutMs });
 }

@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream';
 import { listGroups, listQueues, listUsers, partitionName, readMetadata } from '@streambus/client/admin';
+import { withDeadline } from '@streambus/runtime';
 import type { CliContext } from '../base/context.ts';
 import { type ConnectionOptions, readConnection } from '../client/connection.ts';
 import { createTransport } from '../client/transport.ts';
@@ -21,15 +22,8 @@ export async function findClusterNames(
   options: ConnectionOptions,
   context: CliContext,
 ): Promise<readonly string[]> {
-  const late = Promise.withResolvers<readonly string[]>();
-  const timer = context.clock.setTimer(timeoutMs, () => late.resolve([]));
-  try {
-    return await Promise.race([ask(of, typed, options, context), late.promise]);
-  } catch {
-    return [];
-  } finally {
-    timer.cancel();
-  }
+  const names = ask(of, typed, options, context).catch(() => []);
+  return (await withDeadline(names, { clock: context.clock, timeoutMs })) ?? [];
 }
 
 async function ask(

@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { toError } from '@streambus/runtime';
+import { toError, withDeadline } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { isLoopback } from '@streambus/settings';
 import { type InputContext, readFileOption } from '../records/input.ts';
@@ -32,21 +32,20 @@ export async function readToken(
 }
 
 async function postForToken(url: URL, request: RequestInit): Promise<string> {
-  const controller = new AbortController();
-  const timer = nodeClock.setTimer(timeoutMs, () => controller.abort(new Error(`no response within ${timeoutMs} ms`)));
-  try {
-    const response = await fetch(url, { ...request, signal: controller.signal });
+  const post = async (signal: AbortSignal): Promise<string> => {
+    const response = await fetch(url, { ...request, signal });
     if (!response.ok) throw new Error(`it responded with status ${response.status}`);
     const result: unknown = await response.json();
     const token = typeof result === 'object' && result !== null && 'access_token' in result && result.access_token;
     if (typeof token !== 'string' || token === '') throw new Error('its response has no access_token');
     return token;
+  };
+  try {
+    return await withDeadline(post, { clock: nodeClock, timeoutMs });
   } catch (thrown) {
     const error = toError(thrown);
     throw new Error(
       `no token from ${url.origin}: ${error.cause instanceof Error ? error.cause.message : error.message}`,
     );
-  } finally {
-    timer.cancel();
   }
 }

@@ -1,5 +1,5 @@
 import { lookup } from 'node:dns/promises';
-import { type Clock, delay, type SocketAddress } from '@streambus/runtime';
+import { type Clock, type SocketAddress, withDeadline } from '@streambus/runtime';
 import { type BrokerConfig, clientListenersOf, isLoopback, peerAdvertiseOf } from '@streambus/settings';
 import { type Finding, ok, problem, warning } from './finding.ts';
 
@@ -44,16 +44,12 @@ function hostsOf(config: BrokerConfig): readonly NamedHost[] {
 }
 
 async function checkName({ key, host, effect }: NamedHost, clock: Clock, resolve: Resolve): Promise<Finding> {
-  const late = new AbortController();
   try {
-    const silence = delay(clock, timeoutMs, late.signal).then(() => undefined);
-    const addresses = await Promise.race([resolve(host), silence]);
+    const addresses = await withDeadline(resolve(host), { clock, timeoutMs });
     if (addresses?.includes(host) === true) return ok('names', `${key} has the address ${host}`);
     if (addresses !== undefined) return ok('names', `${host} of ${key} is ${addresses.join(', ')}`);
   } catch {
     // The message of the system only repeats the name.
-  } finally {
-    late.abort();
   }
   return problem('names', `${host} of ${key} does not resolve, so ${effect}`, 'add it to DNS or /etc/hosts');
 }

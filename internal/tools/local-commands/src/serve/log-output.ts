@@ -1,7 +1,7 @@
 import type { CliContext } from '@streambus/cli';
 import type { BufferedLogger } from '@streambus/logging';
 import type { PinoSink } from '@streambus/logging/pino-sink';
-import { type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { type Logger, reportIfProgrammingError, toError, withDeadline } from '@streambus/runtime';
 import { type BrokerConfig, ConfigError, isWritten } from '@streambus/settings';
 
 const drainTimeoutMs = 1000;
@@ -48,10 +48,7 @@ export class LogOutput {
   async drain(): Promise<void> {
     const sink = await this.#sink;
     if (sink === undefined) return;
-    const late = Promise.withResolvers<void>();
-    const timer = this.#context.clock.setTimer(drainTimeoutMs, () => late.resolve());
-    await Promise.race([sink.drain(), late.promise]);
-    timer.cancel();
+    await withDeadline(sink.drain(), { clock: this.#context.clock, timeoutMs: drainTimeoutMs });
   }
 
   async #open(least: 'debug' | 'warn'): Promise<PinoSink> {

@@ -1,12 +1,4 @@
-import {
-  Backoff,
-  type Clock,
-  defer,
-  type Logger,
-  reportIfProgrammingError,
-  type Timer,
-  toError,
-} from '@streambus/runtime';
+import { Backoff, type Clock, type Logger, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
 import { type ChildBroker, type ChildEnd, startChildBroker } from '../processes/child-broker.ts';
 import type { Reaper } from '../processes/reaper.ts';
 import type { MachineProcess } from './machine-layout.ts';
@@ -47,9 +39,9 @@ export class SupervisedProcess {
   readonly plan: MachineProcess;
   readonly #dependencies: SupervisedProcessDependencies;
   readonly #backoff = new Backoff(restartBounds);
-  readonly #settled = defer<ChildEnd | 'ready'>();
-  readonly #wasReady = defer<void>();
-  readonly #ended = defer<void>();
+  readonly #settled = Promise.withResolvers<ChildEnd | 'ready'>();
+  readonly #wasReady = Promise.withResolvers<void>();
+  readonly #ended = Promise.withResolvers<void>();
   #child: ChildBroker | undefined;
   #timer: Timer | undefined;
   #phase: ProcessPhase = 'waiting';

@@ -1,6 +1,6 @@
 import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process';
 import { BrokerError } from '@streambus/broker-api';
-import { type Clock, defer, isWindows } from '@streambus/runtime';
+import { type Clock, isWindows } from '@streambus/runtime';
 import { createSignalSender } from '@streambus/runtime/node';
 import { fileSummaryVariable, supervisedVariable } from '@streambus/settings';
 import type { Reaper } from './reaper.ts';
@@ -74,8 +74,8 @@ export function startChildBroker(options: ChildBrokerOptions, clock: Clock): Chi
   const pid = registerWithReaper(child, options.reaper);
   const killWithUs = (): boolean => child.kill('SIGKILL');
   process.once('exit', killWithUs);
-  const end = defer<ChildEnd>();
-  const ready = defer<void>();
+  const end = Promise.withResolvers<ChildEnd>();
+  const ready = Promise.withResolvers<void>();
   // A caller that only waits for the end does not handle this rejection.
   ready.promise.catch(() => {});
   const last: string[] = [];

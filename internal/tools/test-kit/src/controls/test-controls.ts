@@ -1,6 +1,14 @@
 import { describeQueue, type QueueDescription } from '@streambus/client/admin';
 import { apiList, type ErrorName, errorTable } from '@streambus/kafka';
-import { type Clock, defineOptions, is, type OptionsReader, type Random, type WithDefaults } from '@streambus/runtime';
+import {
+  type Clock,
+  defineOptions,
+  is,
+  type OptionsReader,
+  type Random,
+  reworded,
+  type WithDefaults,
+} from '@streambus/runtime';
 import { didYouMean } from '@streambus/settings';
 import * as z from 'zod/mini';
 import type { Fault, FaultLedger } from '../faults/fault-ledger.ts';
@@ -237,7 +245,7 @@ export class BrokerControls implements TestControls {
 
   async drain(queue: string | { readonly name: string }, options: DrainOptions = {}): Promise<void> {
     const queueName = typeof queue === 'string' ? queue : queue?.name;
-    checkValue('queue of drain', queueName ?? queue, [is.nonEmptyString[0], 'a queue or its name']);
+    checkValue('queue of drain', queueName ?? queue, reworded(is.nonEmptyString, 'a queue or its name'));
     await drainQueue(this.#calls, queueName, readDrainOptions(options).timeoutMs);
   }
 

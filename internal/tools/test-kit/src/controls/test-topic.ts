@@ -19,12 +19,14 @@ import {
   type RecordInput,
 } from '@streambus/kafka';
 import {
+  conforms,
   defineOptions,
   is,
   type OptionsReader,
   type Random,
   type Rule,
   randomUuid,
+  reworded,
   type WithDefaults,
 } from '@streambus/runtime';
 import * as z from 'zod/mini';
@@ -121,8 +123,7 @@ const readTopicOptions: OptionsReader<TestTopicOptions, WithDefaults<TestTopicOp
       partitions: z._default(z.int().check(z.gte(1)), 1),
       settings: z._default(
         z.custom<Required<TestTopicOptions>['settings']>(
-          is.object[0],
-          "an object of topic settings, such as { 'retention.ms': 1000 }",
+          ...reworded(is.object, "an object of topic settings, such as { 'retention.ms': 1000 }"),
         ),
         {},
       ),
@@ -138,7 +139,7 @@ const readReadOptions: OptionsReader<ReadOptions, Required<ReadOptions>> = defin
 
 /** Anything else would be written as a record without a value. */
 const isRecord: Rule = [
-  (value) => is.object[0](value) && !ArrayBuffer.isView(value),
+  (value) => conforms(value, is.object) && !ArrayBuffer.isView(value),
   'a string, or { key, value, headers }',
 ];
 
@@ -146,7 +147,7 @@ const checkRecordFields: OptionsReader<TestRecordInput, unknown> = defineOptions
   'send',
   () => {
     const content = z.custom(
-      (value) => value === null || typeof value === 'string' || is.bytes[0](value),
+      (value) => value === null || typeof value === 'string' || conforms(value, is.bytes),
       'a string, bytes or null; use JSON.stringify for other values',
     );
     return z.strictObject({

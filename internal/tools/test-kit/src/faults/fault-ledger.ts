@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import type { BrokerAgent } from './broker-agent.ts';
 import type { FaultRule } from './fault-rule.ts';
 
@@ -38,7 +37,7 @@ export class FaultLedger {
   /** Starts a fault; resolves when all brokers have it. */
   async add(wanted: Omit<FaultRule, 'id'>, times: number): Promise<Fault> {
     const rule = { ...wanted, id: ++this.#lastId };
-    const done = defer<void>();
+    const done = Promise.withResolvers<void>();
     const entry: Entry = { rule, times, onDone: done.resolve, count: 0 };
     this.#entries.set(rule.id, entry);
     await this.#broadcast((agent) => agent.addFault(rule));

@@ -1,4 +1,4 @@
-import { toError } from '@streambus/runtime';
+import { type Deferred, toError } from '@streambus/runtime';
 
 /** The `ipc` channel of a process, from either side. */
 export interface ProcessChannel {
@@ -31,7 +31,7 @@ export type CallProcess = (method: string, ...parameters: readonly unknown[]) =>
  * @param methods - the methods that the other side may call
  */
 export function connectProcess(channel: ProcessChannel, methods: Readonly<Record<string, Method>>): CallProcess {
-  const waiting = new Map<number, PromiseWithResolvers<unknown>>();
+  const waiting = new Map<number, Deferred<unknown>>();
   let lastId = 0;
   const send = (message: Call | Reply): void => {
     // A process that has ended gets no message, and its calls are rejected by `disconnect`.

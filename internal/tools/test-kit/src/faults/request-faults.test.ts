@@ -1,5 +1,4 @@
 import { apis } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import type { Handler, RequestContext } from '@streambus/server';
 import { describe, expect, it } from 'vitest';
@@ -10,7 +9,7 @@ const response = { throttleTimeMs: 0, errorCode: 0 };
 /** A handler that responds on demand, and notes what happens. */
 function setUp() {
   const events: string[] = [];
-  const work = defer<void>();
+  const work = Promise.withResolvers<void>();
   const connection = new AbortController();
   const faults = new RequestFaults({
     clock: nodeClock,

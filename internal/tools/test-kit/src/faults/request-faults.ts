@@ -10,7 +10,7 @@ import {
   type RequestOf,
   type ResponseInputOf,
 } from '@streambus/kafka';
-import { type Clock, type Deferred, defer, delay, type SocketAddress } from '@streambus/runtime';
+import { type Clock, type Deferred, delay, type SocketAddress } from '@streambus/runtime';
 import { errorResponse, type Handler, type RequestContext } from '@streambus/server';
 import type { FaultRule } from './fault-rule.ts';
 import { namesIn } from './request-names.ts';
@@ -86,7 +86,7 @@ export class RequestFaults {
 
   /** Requests wait until {@link resume}. */
   pause(): void {
-    this.#paused ??= defer();
+    this.#paused ??= Promise.withResolvers();
   }
 
   resume(): void {

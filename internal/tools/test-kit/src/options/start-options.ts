@@ -1,4 +1,4 @@
-import { defineOptions, is, type OptionsReader, type WithDefaults } from '@streambus/runtime';
+import { defineOptions, is, type OptionsReader, reworded, type WithDefaults } from '@streambus/runtime';
 import {
   type BrokerConfig,
   ConfigError,
@@ -25,7 +25,7 @@ export const directory = (): z.ZodMiniType<{ dir: string }> =>
 export const config = (): z.ZodMiniDefault<z.ZodMiniType<Partial<BrokerConfig>>> =>
   z._default(
     z.pipe(
-      z.custom<Partial<BrokerConfig>>(is.object[0], 'an object of settings, such as { numPartitions: 6 }'),
+      z.custom<Partial<BrokerConfig>>(...reworded(is.object, 'an object of settings, such as { numPartitions: 6 }')),
       z.transform(withoutUndefined),
     ),
     {},

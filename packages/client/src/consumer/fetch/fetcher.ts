@@ -1,4 +1,4 @@
-import { type Deferred, defer } from '@streambus/runtime';
+import type { Deferred } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { type ConnectionId, closedError } from '../../cluster/connections.ts';
 import { Outage } from '../../cluster/outage.ts';
@@ -95,7 +95,7 @@ export class Fetcher {
   /** Resolves when {@link take} may return a different result. */
   async arrival(): Promise<void> {
     if (this.#isClosed || this.#core.failure !== undefined) return;
-    this.#waiting ??= defer<void>();
+    this.#waiting ??= Promise.withResolvers<void>();
     await this.#waiting.promise;
   }
 

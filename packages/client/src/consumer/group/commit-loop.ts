@@ -1,4 +1,4 @@
-import { Backoff, type Clock, fallbackTo, type Timer } from '@streambus/runtime';
+import { Backoff, type Clock, delay, fallbackTo, type Timer } from '@streambus/runtime';
 import { Outage } from '../../cluster/outage.ts';
 import { retryBounds } from '../../cluster/retry-deadline.ts';
 import { encodeFinishedRanges } from '../../records/finished-ranges.ts';
@@ -72,8 +72,7 @@ export class CommitLoop {
       this.#timer = undefined;
       this.schedule();
       await this.#running;
-      if (this.#backoff.failures > 0)
-        await new Promise<void>((resolve) => this.#clock.setTimer(retryBounds.minMs, resolve));
+      if (this.#backoff.failures > 0) await delay(this.#clock, retryBounds.minMs);
     }
   }
 

@@ -1,4 +1,4 @@
-import { assert, defer, fallbackTo, type Timer, toError } from '@streambus/runtime';
+import { assert, fallbackTo, type Timer, toError } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
 import type { ConsumerProblem, Outage } from '../../cluster/outage.ts';
@@ -60,8 +60,8 @@ export class GroupConsumer implements GroupContext, Subscriber, Closable {
   readonly #rebalancing: Rebalancing;
   readonly #shutdown: GroupShutdown;
   readonly #stop = new AbortController();
-  readonly #ready = defer<void>();
-  readonly #stopped = defer<void>();
+  readonly #ready = Promise.withResolvers<void>();
+  readonly #stopped = Promise.withResolvers<void>();
   #positions: PartitionPositions | undefined;
   #member: SharedMember | undefined;
   #readyTimer: Timer | undefined;

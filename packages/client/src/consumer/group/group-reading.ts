@@ -1,7 +1,7 @@
+import { onAbort } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { toCloseError } from '../../support/closing/close-error.ts';
 import { type CurrentWork, enterLoop, isCalledByWork } from '../../support/closing/current-work.ts';
-import { onAbort } from '../../support/options/on-abort.ts';
 import type { DecodedRecord } from '../read/received-record.ts';
 import type { RecordSource } from '../read/record-iterator.ts';
 import type { GroupConsumer } from './group-consumer.ts';

@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import type { Abandoned, GroupPartition } from '../../support/closing/close-error.ts';
 import type { Deadline } from '../../support/closing/deadline.ts';
 import type { RecordReader } from '../read/record-reader.ts';
@@ -17,9 +16,9 @@ export class GroupShutdown {
   readonly #group: GroupContext;
   readonly #rebalancing: Rebalancing;
   readonly #reader: RecordReader;
-  readonly #drained = defer<void>();
-  readonly #handlersDue = defer<void>();
-  readonly #due = defer<void>();
+  readonly #drained = Promise.withResolvers<void>();
+  readonly #handlersDue = Promise.withResolvers<void>();
+  readonly #due = Promise.withResolvers<void>();
   /** By name, because a partition that was lost and assigned again can have handlers of both assignments. */
   readonly #unfinished = new Map<string, HeldPartition>();
   readonly #uncommitted = new Set<HeldPartition>();
@@ -72,6 +71,7 @@ export class GroupShutdown {
     await this.#rebalancing.hooksDone();
     this.#drained.resolve();
     await Promise.race([this.flushed, this.due]);
+    // biome-ignore lint/plugin: the timer also ends other waits.
     const timer = link.ports.clock.setTimer(lastCommitMs, () => this.#due.resolve());
     await Promise.race([released, this.due]);
     timer.cancel();

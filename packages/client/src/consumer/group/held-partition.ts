@@ -1,5 +1,5 @@
 import { batchMaxTimestamp } from '@streambus/kafka';
-import { type Deferred, defer } from '@streambus/runtime';
+import type { Deferred } from '@streambus/runtime';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { invalid } from '../../support/errors/client-error.ts';
 import { edges, type FetchedBatch, type PartitionFetch, type StartAt } from '../fetch/core/partition-fetch.ts';
@@ -73,7 +73,7 @@ export class HeldPartition implements TopicPartition {
   #batch: FetchedBatch | undefined;
   #identity: BatchIdentity = { leaderEpoch: -1, maxTimestamp: -1 };
   #inProgress = 0;
-  readonly #abandoned = defer<void>();
+  readonly #abandoned = Promise.withResolvers<void>();
   #ended: Deferred<void> | undefined;
 
   constructor({ topic, partition }: TopicPartition) {
@@ -247,7 +247,7 @@ export class HeldPartition implements TopicPartition {
   /** Like {@link idle}, but also waits for abandoned records. Call it only after reading has stopped for good. */
   async ended(): Promise<void> {
     if (this.#inProgress === 0) return;
-    this.#ended ??= defer<void>();
+    this.#ended ??= Promise.withResolvers<void>();
     await this.#ended.promise;
   }
 }

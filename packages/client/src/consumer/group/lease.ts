@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, defer, type Timer } from '@streambus/runtime';
+import type { Clock, Deferred, Timer } from '@streambus/runtime';
 
 /** The part of a session in which no work starts: 5 of 45 seconds. */
 const marginShare = 1 / 9;
@@ -48,7 +48,7 @@ export class Lease {
   /** Ask before work starts. @returns a promise if it must not, which resolves when the lease is renewed or over */
   suspension(nowMs: number): Promise<void> | undefined {
     if (nowMs < this.#dueAtMs) return undefined;
-    this.#resumed ??= defer<void>();
+    this.#resumed ??= Promise.withResolvers<void>();
     return this.#resumed.promise;
   }
 

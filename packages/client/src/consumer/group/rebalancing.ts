@@ -1,4 +1,4 @@
-import { callSafely, defer, upgradeNotice } from '@streambus/runtime';
+import { callSafely, upgradeNotice } from '@streambus/runtime';
 import type { TopicPartition } from '../../records/topic-partition.ts';
 import { callHandler } from '../../support/closing/current-work.ts';
 import { ClientError } from '../../support/errors/client-error.ts';
@@ -42,7 +42,7 @@ export class Rebalancing {
   /** Stops reading, waits for the handlers, calls `onRevoked` and commits. Each partition does so only once. */
   async release(moving: readonly HeldPartition[]): Promise<void> {
     const fresh = moving.filter(({ released }) => released === undefined);
-    const { promise, resolve } = defer<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     for (const held of fresh) held.released = promise;
     if (fresh.length > 0) await this.#release(fresh).finally(resolve);
     await Promise.all(moving.map(({ released }) => released));

@@ -1,11 +1,11 @@
-import type { Clock } from '@streambus/runtime';
+import { type Clock, withDeadline } from '@streambus/runtime';
 import { ClientError } from '../../support/errors/client-error.ts';
-import { withinDeadline } from '../../support/options/callbacks.ts';
+import { createCallbackController } from '../../support/options/callbacks.ts';
 
 /** Limits how long a consumer waits for promises of the application. */
 export class CallbackTimeouts {
   readonly #clock: Clock;
-  readonly #expiry = new AbortController();
+  readonly #expiry = createCallbackController();
   #waiting = 0;
 
   constructor(clock: Clock) {
@@ -18,7 +18,7 @@ export class CallbackTimeouts {
       new ClientError('CLIENT_TIMEOUT', `${name} did not finish within ${timeoutMs} ms`, { retriable: true });
     this.#waiting++;
     const deadline = { clock: this.#clock, timeoutMs, timeoutError, signal: this.#expiry.signal };
-    return withinDeadline(result, deadline).finally(() => this.#waiting--);
+    return withDeadline(result, deadline).finally(() => this.#waiting--);
   }
 
   /** Ends current and future waits. @returns whether a wait was in progress */

@@ -1,10 +1,9 @@
-import { defer, fallbackTo, warnOnce } from '@streambus/runtime';
+import { fallbackTo, onAbort, warnOnce } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
 import { reportUnconfirmed } from '../../cluster/unconfirmed.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
 import type { Topic } from '../../records/topics/topic.ts';
-import { onAbort } from '../../support/options/on-abort.ts';
 import { edges, type FetchedBatch, type PartitionFetch, type StartAt } from '../fetch/core/partition-fetch.ts';
 import type { SeenEnd } from '../fetch/core/seen-ends.ts';
 import { findEnds } from './find-ends.ts';
@@ -45,7 +44,7 @@ export class PartitionReading implements RecordSource {
   #compared: { version: number; atMs: number } | undefined;
   #probes: 'none' | 'running' | 'queued' = 'none';
   #hasProbeFailed = false;
-  readonly #closed = defer<void>();
+  readonly #closed = Promise.withResolvers<void>();
   #isClosed = false;
   #isIncomplete = false;
 

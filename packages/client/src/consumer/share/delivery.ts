@@ -1,7 +1,6 @@
 import type { KafkaRecord, RecordHeader } from '@streambus/kafka';
-import { type Deferred, defer } from '@streambus/runtime';
+import { type Deferred, onAbort } from '@streambus/runtime';
 import { JobCancelledError } from '../../support/errors/job-cancelled-error.ts';
-import { onAbort } from '../../support/options/on-abort.ts';
 import type { Attempt } from '../attempt.ts';
 import {
   type Acknowledgement,
@@ -212,7 +211,7 @@ export class Delivery implements ShareRecord {
 
   /** Stores the progress of a job with a renewal. Call it again only when it has settled. @throws ShareError */
   saveProgress(output: Uint8Array): Promise<void> {
-    const saved = defer<void>();
+    const saved = Promise.withResolvers<void>();
     this.#progress = { output, saved };
     if (this.#loss === undefined) this.from.renew(this);
     else this.#settleProgress(this.#loss);
@@ -248,7 +247,7 @@ export class Delivery implements ShareRecord {
     // A broker may still honor a lease that has expired here.
     this.from.renew(this);
     if (this.isLost) return Promise.resolve();
-    this.#isolationReport ??= defer();
+    this.#isolationReport ??= Promise.withResolvers();
     return this.#isolationReport.promise;
   }
 
@@ -306,7 +305,7 @@ export class Delivery implements ShareRecord {
 
   #settleAndWait(type: AcknowledgeType, options?: ReleaseOptions): Promise<void> {
     if (this.#confirmation === undefined) {
-      this.#confirmation = defer();
+      this.#confirmation = Promise.withResolvers();
       // The caller may not wait for the result.
       this.#confirmation.promise.catch(() => {});
     }

@@ -1,4 +1,4 @@
-import { type Clock, defer, type Timer } from '@streambus/runtime';
+import type { Clock, Timer } from '@streambus/runtime';
 import type { Delivery } from './delivery.ts';
 
 /** The timeout for a suspect with up to this many crashes. It doubles with each further one. */
@@ -93,7 +93,7 @@ export class Isolation {
     if (startedAtMs - this.#blocked.untilMs >= timeoutMs) this.#blocked.forMs = 0;
     const leftMs = timeoutMs - this.#blocked.forMs;
     if (leftMs <= 0) return true;
-    const woken = defer<void>();
+    const woken = Promise.withResolvers<void>();
     const timer = this.#clock.setTimer(Math.ceil(leftMs), () => this.#onTimeout(turn));
     const turn: Turn = { suspect, startedAtMs, timer, wake: woken.resolve, phase: 'draining' };
     this.#turn = turn;

@@ -1,9 +1,7 @@
-import { defer } from '@streambus/runtime';
-
 /** Repeats a step in a number of concurrent loops that can change. */
 export class LoopPool {
   readonly #step: () => Promise<boolean>;
-  readonly #ended = defer<void>();
+  readonly #ended = Promise.withResolvers<void>();
   #size = 0;
   #running = 0;
 

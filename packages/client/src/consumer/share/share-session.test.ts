@@ -1,5 +1,5 @@
 import { apis, createCompression, encodeRecordBatch, errorCodes, type ShareFetchRequest } from '@streambus/kafka';
-import { type Clock, defer, delay } from '@streambus/runtime';
+import { type Clock, delay } from '@streambus/runtime';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import type { BrokerConnection } from '../../connection/broker-connection.ts';
@@ -47,7 +47,7 @@ it.each([
   const clock = createManualClock();
   const acquiredRecords = [{ firstOffset: 0, lastOffset: 0, deliveryCount: 1 }];
   const fetched = { partitionIndex: 0, errorCode: 0, records: encodeRecordBatch([{ value: '1' }]), acquiredRecords };
-  const late = defer<object>();
+  const late = Promise.withResolvers<object>();
   const responses = [late.promise];
   const call = (): Promise<object> => responses.pop() ?? new Promise(() => {});
   const deliveries = openSession(clock, { isClosed: false, closed: new Promise(() => {}), call });
@@ -62,7 +62,7 @@ it.each([
 async function fetchFullResponses(bytesPerMs: number, fetches: number) {
   const clock = createManualClock();
   const limits: number[] = [];
-  const done = defer<void>();
+  const done = Promise.withResolvers<void>();
   const call = async (api: object, { maxBytes }: ShareFetchRequest): Promise<object> => {
     if (api !== apis.shareFetch) return responseWith([{ partitionIndex: 0, errorCode: 0 }]);
     if (limits.length === fetches) {
@@ -105,7 +105,7 @@ function responseWith(partitions: readonly object[]): object {
 
 it('passes on no record whose connection has closed while the response was decoded', async () => {
   const clock = createManualClock();
-  const [response, closed] = [defer<object>(), defer<void>()];
+  const [response, closed] = [Promise.withResolvers<object>(), Promise.withResolvers<void>()];
   const connection = { isClosed: false, closed: closed.promise, call: () => response.promise };
   const deliveries = openSession(clock, connection);
   await clock.advance(0);

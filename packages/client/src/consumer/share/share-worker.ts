@@ -1,4 +1,4 @@
-import { type Clock, defer, upgradeNotice } from '@streambus/runtime';
+import { type Clock, upgradeNotice } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { NonRetryableError } from '../../support/errors/handler-errors.ts';
 import { type Delivery, keyOf, type SharedPartition } from './delivery.ts';
@@ -55,8 +55,8 @@ export class ShareWorker {
   readonly #onAbandoned: ShareWorkerOptions['onAbandoned'];
   readonly #loops = new Set<Promise<void>>();
   readonly #suspects = new LegacySuspects();
-  readonly #abandoned = defer<void>();
-  readonly #failed = defer<void>();
+  readonly #abandoned = Promise.withResolvers<void>();
+  readonly #failed = Promise.withResolvers<void>();
   #pool: LoopPool | undefined;
   #failure: Error | undefined;
   #drained: Promise<void> | undefined;

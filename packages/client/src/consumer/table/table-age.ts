@@ -1,5 +1,4 @@
-import { type Clock, type Deferred, defer, type Timer } from '@streambus/runtime';
-import { onAbort } from '../../support/options/on-abort.ts';
+import { type Clock, type Deferred, onAbort, type Timer } from '@streambus/runtime';
 
 /** The table that a {@link TableAge} watches. Times are in monotonic milliseconds. */
 export interface AgingTable {
@@ -62,7 +61,7 @@ export class TableAge {
   async catchUp(signal: AbortSignal): Promise<void> {
     if (this.#end !== undefined) throw this.#end.error;
     signal.throwIfAborted();
-    const caller = defer<void>();
+    const caller = Promise.withResolvers<void>();
     this.#waiting.set(caller, this.#clock.monotonicMs());
     const stopListening = onAbort(signal, () => caller.reject(signal.reason));
     this.#table.probe();

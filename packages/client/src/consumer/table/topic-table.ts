@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { partitionOfKey } from '@streambus/kafka';
-import { callSafely, defer, defineOptions, delay, is, toError, warnOnce } from '@streambus/runtime';
+import { callSafely, defineOptions, delay, is, toError, warnOnce, withDeadline } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { closedError } from '../../cluster/connections.ts';
@@ -10,7 +10,6 @@ import { bytes, raw, text } from '../../records/topics/codecs.ts';
 import type { Topic } from '../../records/topics/topic.ts';
 import { ClientError, invalid } from '../../support/errors/client-error.ts';
 import { maxTimerMs } from '../../support/max-timer.ts';
-import { withinDeadline } from '../../support/options/callbacks.ts';
 import { checkHandler } from '../../support/options/check-handler.ts';
 import { check, milliseconds, optional } from '../../support/options/schemas.ts';
 import { warnAndLog } from '../../support/options/warn.ts';
@@ -56,7 +55,7 @@ export class TopicTable implements LiveTable<unknown, unknown> {
   #reloaded: TableContents | undefined;
   #retention = assumedRetention;
   readonly #listeners = new Set<(change: TableChange<unknown, unknown>) => void>();
-  readonly #loaded = defer<void>();
+  readonly #loaded = Promise.withResolvers<void>();
   readonly #stop = new AbortController();
   #isLoaded = false;
   #failure: { readonly thrown: unknown } | undefined;
@@ -195,7 +194,7 @@ export class TopicTable implements LiveTable<unknown, unknown> {
       timeoutError,
       signal,
     };
-    await withinDeadline(work(ended.signal), deadline).finally(() => ended.abort());
+    await withDeadline(work(ended.signal), deadline).finally(() => ended.abort());
   }
 
   #lookupId(key: unknown): unknown {

@@ -1,4 +1,4 @@
-import { callSafely, defer, is } from '@streambus/runtime';
+import { callSafely, is, onAbort } from '@streambus/runtime';
 import { ClusterLink } from '../../cluster/cluster-link.ts';
 import { nodePorts } from '../../connection/node-ports.ts';
 import type { ClientPorts } from '../../connection/ports.ts';
@@ -45,7 +45,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
   readonly #retryDelayMs: number;
   readonly #link: ClusterLink;
   readonly #worker: ShareWorker;
-  readonly #due = defer<void>();
+  readonly #due = Promise.withResolvers<void>();
   #isStarted = false;
   #stopped: Promise<void> | undefined;
 
@@ -84,11 +84,9 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
     checkHandler('the handler of run', handler);
     const { concurrency = 1, signal } = readRunOptions(options);
     this.#start();
-    const stop = (): void => void this.stop();
-    signal?.addEventListener('abort', stop, { once: true });
-    if (signal?.aborted) stop();
+    const stopListening = onAbort(signal, () => void this.stop());
     await this.#worker.runLoops(concurrency, (record) => this.#process(record, handler));
-    signal?.removeEventListener('abort', stop);
+    stopListening();
     await this.stop();
     if (this.#worker.failure !== undefined) throw this.#worker.failure;
   }
@@ -101,7 +99,7 @@ export class ShareConsumer implements AsyncIterable<ShareRecord>, AsyncDisposabl
    */
   async *[Symbol.asyncIterator](): AsyncGenerator<ShareRecord, void, void> {
     this.#start();
-    const loop = defer<void>();
+    const loop = Promise.withResolvers<void>();
     this.#worker.track(loop.promise);
     try {
       for (let record = await this.#worker.next(); record !== undefined; record = await this.#worker.next()) {

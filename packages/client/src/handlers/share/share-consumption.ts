@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import { closedError } from '../../cluster/connections.ts';
 import type { Delivery, SharedPartition } from '../../consumer/share/delivery.ts';
 import { ShareError, type ShareErrorCode } from '../../consumer/share/share-error.ts';
@@ -39,10 +38,10 @@ export class ShareConsumption implements Consumption {
   readonly runner: Runner;
   readonly #dependencies: ShareConsumptionDependencies;
   readonly #worker: ShareWorker;
-  readonly #ready = defer<void>();
-  readonly #drained = defer<void>();
-  readonly #handlersDue = defer<void>();
-  readonly #due = defer<void>();
+  readonly #ready = Promise.withResolvers<void>();
+  readonly #drained = Promise.withResolvers<void>();
+  readonly #handlersDue = Promise.withResolvers<void>();
+  readonly #due = Promise.withResolvers<void>();
   readonly #stop = new AbortController();
   readonly #abandoned = new AbortController();
   /** The results of {@link Processor.abandon}. */

@@ -1,4 +1,3 @@
-import { defer } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import type { WorkStep } from '../../consumer/group/core/partition-progress.ts';
 import type { GroupConsumer } from '../../consumer/group/group-consumer.ts';
@@ -42,7 +41,7 @@ export class TransactionInputs {
   readonly #link: ClusterLink;
   readonly #works = new Map<GroupConsumer, GroupWork[]>();
   readonly #checkpoints: Checkpoint[] = [];
-  readonly #ended = defer<void>();
+  readonly #ended = Promise.withResolvers<void>();
   /** The first error that was passed to {@link fail}. */
   #failure: { readonly thrown: unknown } | undefined;
   /** The number of taken records whose offsets are not part of the transaction yet. */

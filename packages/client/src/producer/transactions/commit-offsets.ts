@@ -1,5 +1,5 @@
 import { apis, errorCodes } from '@streambus/kafka';
-import { fallbackTo, is } from '@streambus/runtime';
+import { fallbackTo, is, reworded } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { byTopic } from '../../records/by-topic.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
@@ -47,12 +47,13 @@ export function checkGroupOffsets(member: GroupMember, offsets: readonly GroupOf
   check('the group id of commitOffsets', member?.groupId, is.string);
   check('offsets of commitOffsets', offsets, is.array);
   for (const each of offsets) {
-    check('topic of commitOffsets', each?.topic, [is.string[0], 'a topic name']);
-    check('partition of commitOffsets', each.partition, [is.integer()[0], 'an integer from 0']);
-    check('offset of commitOffsets', each.offset, [
-      is.integer(-1)[0],
-      'an integer from 0, or -1 to remove the committed offset',
-    ]);
+    check('topic of commitOffsets', each?.topic, reworded(is.string, 'a topic name'));
+    check('partition of commitOffsets', each.partition, reworded(is.integer(), 'an integer from 0'));
+    check(
+      'offset of commitOffsets',
+      each.offset,
+      reworded(is.integer(-1), 'an integer from 0, or -1 to remove the committed offset'),
+    );
   }
 }
 

@@ -1,4 +1,4 @@
-import { is, isObject, warnOnce } from '@streambus/runtime';
+import { conforms, is, isObject, warnOnce } from '@streambus/runtime';
 import { ClientError } from '../../support/errors/client-error.ts';
 import type { AnyCodec } from './codec.ts';
 import { receiptTopicOf } from './receipt-topic.ts';
@@ -11,7 +11,7 @@ export type TopicSelector = string | RegExp | Topic<AnyCodec, AnyCodec>;
 export function isTopic(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return isTopicName(value);
   const { name, key, value: codec, choosePartition } = value as Partial<Topic>;
-  return isTopicName(name) && isObject(key) && isObject(codec) && is.optional(is.function)[0](choosePartition);
+  return isTopicName(name) && isObject(key) && isObject(codec) && conforms(choosePartition, is.optional(is.function));
 }
 
 /** @returns a copy, because the caller may change its object @throws ClientError `CLIENT_INVALID` */

@@ -1,4 +1,4 @@
-import { type Clock, defer, defineOptions, type Timer } from '@streambus/runtime';
+import { type Clock, defineOptions, type Timer } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import { invalid } from '../errors/client-error.ts';
@@ -62,7 +62,7 @@ export class Deadline {
   }
 
   #after(delayMs: number): Promise<void> {
-    const { promise, resolve } = defer<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     if (delayMs <= maxTimerMs) this.#timers.push(this.#clock.setTimer(delayMs, resolve));
     return promise;
   }

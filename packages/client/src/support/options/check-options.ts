@@ -1,4 +1,5 @@
 import {
+  conforms,
   defineOptions,
   is,
   isObject,
@@ -65,7 +66,10 @@ export const readConnectOptions: OptionsReader<
       connectTimeoutMs: withDefault(milliseconds(1), 5000),
       requestTimeoutMs: withDefault(milliseconds(1), 30_000),
       keepAliveMs: withDefault(
-        [(value) => value === 0 || is.integer(1000, maxKeepAliveMs)[0](value), `0, or from 1000 to ${maxKeepAliveMs}`],
+        [
+          (value) => value === 0 || conforms(value, is.integer(1000, maxKeepAliveMs)),
+          `0, or from 1000 to ${maxKeepAliveMs}`,
+        ],
         60_000,
       ),
       metadataMaxAgeMs: withDefault(milliseconds(1), defaultMetadataMaxAgeMs),

@@ -1,4 +1,12 @@
-import { Backoff, callSafely, type Logger, nextTurn, reportIfProgrammingError, toError } from '@streambus/runtime';
+import {
+  Backoff,
+  callSafely,
+  delay,
+  type Logger,
+  nextTurn,
+  reportIfProgrammingError,
+  toError,
+} from '@streambus/runtime';
 import { StatePartition } from '../../driver/state-partition.ts';
 import type { CallToken } from '../../state/effects.ts';
 import type { MemoryBudget } from '../../state/memory-budget.ts';
@@ -111,7 +119,7 @@ export class TransactionPartition extends StatePartition<TransactionCore, Transa
           { transactionalId, err: toError(thrown) },
           'cannot write the markers of a transaction; trying again',
         );
-        await new Promise<void>((resolve) => clock.setTimer(backoff.next(), resolve));
+        await delay(clock, backoff.next());
       }
     }
   }

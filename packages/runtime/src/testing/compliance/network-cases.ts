@@ -1,6 +1,5 @@
 import type { FileRange } from '../../ports/file-range.ts';
 import type { Connection, Listener, Network } from '../../ports/network.ts';
-import { defer } from '../../tools/waiting.ts';
 import { createMemoryDisk } from '../memory-disk.ts';
 import { bytesOf, type ComplianceCase, refusalOf, requireEqual, requireThat } from './compliance-case.ts';
 import { ConnectionRecorder } from './connection-recorder.ts';
@@ -39,7 +38,7 @@ function networkCase(name: string, body: (bench: NetworkBench) => Promise<void>)
         return connection;
       };
       const pair = async () => {
-        const accepted = defer<Connection>();
+        const accepted = Promise.withResolvers<Connection>();
         const listener = await listen((connection) => accepted.resolve(connection));
         const client = await connect(listener.address.port);
         return { client, server: await accepted.promise };
@@ -95,7 +94,7 @@ export const networkCompliance: readonly ComplianceCase<NetworkSubject>[] = [
   networkCase(
     'Listen: close: harmless twice, frees the port, leaves accepted connections alone',
     async ({ listen, connect }) => {
-      const accepted = defer<Connection>();
+      const accepted = Promise.withResolvers<Connection>();
       const listener = await listen((connection) => accepted.resolve(connection));
       const client = new ConnectionRecorder(await connect(listener.address.port));
       const server = await accepted.promise;

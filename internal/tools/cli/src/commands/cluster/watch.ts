@@ -1,4 +1,4 @@
-import { type Clock, delay, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { type Clock, delay, reportIfProgrammingError, toError, untilAborted, withDeadline } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { switchBalancing } from '../../client/balance.ts';
@@ -135,26 +135,12 @@ async function* sampleUntil(
 const slowMs = 3000;
 
 async function isSlow(work: Promise<unknown>, clock: Clock): Promise<boolean> {
-  const late = Promise.withResolvers<boolean>();
-  const timer = clock.setTimer(slowMs, () => late.resolve(true));
-  const ended = work.then(
-    () => false,
-    () => false,
-  );
-  return Promise.race([ended, late.promise]).finally(() => timer.cancel());
+  return (await withDeadline(Promise.allSettled([work]), { clock, timeoutMs: slowMs })) === undefined;
 }
 
 /** Resolves with undefined as soon as the signal is aborted. */
-async function untilStopped<Value>(work: Promise<Value>, signal: AbortSignal): Promise<Value | undefined> {
-  const stopped = Promise.withResolvers<undefined>();
-  const stop = (): void => stopped.resolve(undefined);
-  if (signal.aborted) stop();
-  signal.addEventListener('abort', stop, { once: true });
-  try {
-    return await Promise.race([work, stopped.promise]);
-  } finally {
-    signal.removeEventListener('abort', stop);
-  }
+function untilStopped<Value>(work: Promise<Value>, signal: AbortSignal): Promise<Value | undefined> {
+  return untilAborted(work, signal).catch((thrown) => (thrown === signal.reason ? undefined : Promise.reject(thrown)));
 }
 
 /** A line for logs: `key=value`, and problems in words at its end. */
