@@ -1,5 +1,18 @@
 // With TEST_SEED, as in `npm test`, properties see the same values each time; without it, new ones.
+// A test that fails prints the command that runs it alone, with the same seeds.
 import fc from 'fast-check';
+import { beforeEach } from 'vitest';
 
-const seed = process.env['TEST_SEED'];
+const { TEST_SEED: seed, TEST_SEEDS: count } = process.env;
 if (seed !== undefined) fc.configureGlobal({ ...fc.readConfigureGlobal(), seed: Number(seed) });
+
+beforeEach(({ onTestFailed }) =>
+  onTestFailed(({ task: { name, file, result } }) => {
+    const drawn = /(?:\{ seed: |TEST_SEED=)(-?\d+)/.exec(result?.errors?.[0]?.message ?? '')?.[1];
+    const variables = Object.entries({ TEST_SEED: seed ?? drawn, TEST_SEEDS: count })
+      .map(([variable, value]) => (value === undefined ? '' : `${variable}=${value} `))
+      .join('');
+    const script = file.name.endsWith('.long.test.ts') ? 'npm run test:long' : 'npm test';
+    console.error(`Replay: ${variables}${script} -- ${file.name} -t '${name.replace(/[^\w ,:=]/g, '.')}$'`);
+  }),
+);

@@ -1,9 +1,7 @@
 import { apis } from '@streambus/kafka';
+import { isFull } from '@streambus/runtime/seeds';
 import { createTopic, fresh, produceValues, runCommand, useBroker } from '@streambus-testing/broker';
 import { describe, expect, it } from 'vitest';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 const test = useBroker();
 const { run } = test;
@@ -28,7 +26,7 @@ describe('an export whose topic changes', () => {
     ['--exit-on-end', 0],
   ] as const;
 
-  it.each(cases.slice(0, isFull ? 2 : 1))(
+  it.each(cases.slice(0, isFull() ? 2 : 1))(
     'with %s names the deleted records and exits with %i',
     async (options, code) => {
       const topic = await createLarge();
@@ -39,7 +37,7 @@ describe('an export whose topic changes', () => {
     },
   );
 
-  if (isFull) {
+  if (isFull()) {
     it('fails if the topic is created again', async () => {
       const topic = await createLarge();
       const ended = await consume(topic, '--exit-on-end', async () => {

@@ -1,5 +1,6 @@
 import { connect, RetryAfter } from '@streambus/client';
 import { apis } from '@streambus/kafka';
+import { isFull } from '@streambus/runtime/seeds';
 import { makeDirectory, runCommand, useBroker } from '@streambus-testing/broker';
 import { afterAll, expect, it } from 'vitest';
 
@@ -13,7 +14,6 @@ const { run } = fixture;
 const restore = (options: string) => run(`restore --from file:${backup.path} --topic ${options}`);
 const failure = (text: string) => ({ code: 1, stderr: expect.stringContaining(text) });
 const success = { code: 0, stderr: '' };
-const isFull = process.env['TEST_FULL'] === 'true';
 
 async function upload(): Promise<void> {
   await run('topics create scratch');
@@ -140,7 +140,7 @@ it('fails if a data directory brings a removed user back, and says that it needs
   });
 });
 
-if (isFull) {
+if (isFull()) {
   it('makes a topic of a deleted queue on request, and still finds the queue afterwards', async () => {
     await run('queues create flat');
     await run('queues delete flat');

@@ -1,2 +1,2 @@
-process.env['JSON_CASES'] ??= '10000';
+process.env['TEST_FULL'] = 'true';
 await import('./json-round-trip.test.ts');

@@ -1,11 +1,11 @@
 import type { Random } from '@streambus/runtime';
+import { firstSeed, seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { json } from '../src/index.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const count = Number(process.env['JSON_CASES'] ?? 500);
+const count = seedCount(500, 10_000);
 const context = { topic: 'orders', part: 'value' } as const;
 
 interface Case {

@@ -1,13 +1,11 @@
 import { apis, errorCodes } from '@streambus/kafka';
+import { isFull } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { FakeCluster } from './support/fake-cluster.ts';
 import { forever } from './support/real-cluster.ts';
 import { startFake } from './support/start-fake.ts';
 
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
-
-if (isFull) {
+if (isFull()) {
   it('sends within seconds what has waited for an hour', async () => {
     const { clock, network, broker, send, values } = await startFake({ timeoutMs: Number.POSITIVE_INFINITY });
     await clock.until(send(0, 10));

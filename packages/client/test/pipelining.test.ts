@@ -1,4 +1,5 @@
 import { silentLogger } from '@streambus/runtime';
+import { firstSeed } from '@streambus/runtime/seeds';
 import { createManualClock, createMemoryNetwork, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { createCluster } from '../src/index.ts';
@@ -295,7 +296,6 @@ describe('with several batches in flight', () => {
   });
 });
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
 const refusals = ['NOT_ENOUGH_REPLICAS', 'MESSAGE_TOO_LARGE', 'INVALID_RECORD', 'KAFKA_STORAGE_ERROR'] as const;
 
 /** @returns the most batches that were in flight */

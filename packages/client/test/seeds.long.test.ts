@@ -1,2 +1,2 @@
-process.env['CLIENT_SEEDS'] ??= '400';
+process.env['TEST_FULL'] = 'true';
 await import('./seeds.test.ts');

@@ -1,3 +1,4 @@
+import { isFull } from '@streambus/runtime/seeds';
 import {
   createManualClock,
   createMemoryNetwork,
@@ -7,9 +8,6 @@ import {
 import { expect, it } from 'vitest';
 import { createCluster } from '../src/index.ts';
 import { SimulatedBrokers } from './support/simulated-brokers.ts';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 const value = new Uint8Array(100_000);
 
@@ -36,7 +34,7 @@ it('sendAll succeeds on a link that needs longer for all records than their time
   await clock.until(cluster.close());
 });
 
-if (isFull) {
+if (isFull()) {
   it('sendAll reads further ahead as a link shows that it is fast', async () => {
     const { clock, brokers, cluster } = await start(1, 100_000);
     let mostAhead = 0;

@@ -1,2 +1,2 @@
-process.env['METADATA_CODEC_RUNS'] ??= '100';
+process.env['TEST_FULL'] = 'true';
 await import('./metadata.test.ts');

@@ -24,12 +24,13 @@ import {
   stateFromContent,
 } from '@streambus/metadata';
 import { randomCommand } from '@streambus/metadata/testing';
+import { seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { codeOf } from './code-of.ts';
 
-const runs = Number(process.env['METADATA_CODEC_RUNS'] ?? 1);
+const runs = seedCount(1, 100);
 
 interface Step {
   readonly command: MetadataCommand;

@@ -1,2 +1,2 @@
-process.env['RAFT_CODEC_RUNS'] ??= '250';
+process.env['TEST_FULL'] = 'true';
 await import('./raft.test.ts');

@@ -39,13 +39,14 @@ import {
   type Snapshot,
   term,
 } from '@streambus/raft';
+import { seedCount } from '@streambus/runtime/seeds';
 import fc from 'fast-check';
 import protobuf from 'protobufjs/minimal.js';
 import { describe, expect, it } from 'vitest';
 import { codeOf } from './code-of.ts';
 import { variants } from './variants.ts';
 
-const numRuns = Number(process.env['RAFT_CODEC_RUNS'] ?? 20);
+const numRuns = seedCount(20, 250);
 
 function hex(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString('hex');

@@ -21,13 +21,12 @@ import {
   type Topic,
 } from '@streambus/metadata';
 import { randomCommand } from '@streambus/metadata/testing';
+import { firstSeed as seed } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { codeOf } from './code-of.ts';
 import { fullState, rule } from './every-field.ts';
 import { comparable } from './variants.ts';
-
-const seed = Number(process.env['TEST_SEED'] ?? 1);
 
 function restored(pieces: Iterable<Uint8Array>, machine = createMetadataStateMachine()): MetadataState {
   const before = machine.state;

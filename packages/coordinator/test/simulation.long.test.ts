@@ -1,4 +1,4 @@
-process.env['GROUP_SEEDS'] ??= '60';
+process.env['TEST_FULL'] = 'true';
 await import('./simulation.test.ts');
 await import('./consumer/simulation.test.ts');
 await import('./share-state/simulation.test.ts');

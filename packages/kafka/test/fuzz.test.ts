@@ -15,12 +15,10 @@ import {
   validateBatch,
   versionsOf,
 } from '@streambus/kafka';
+import { isFull } from '@streambus/runtime/seeds';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { messageArbitrary } from './message-arbitrary.ts';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 const compression = createCompression();
 const codecs = await Promise.all((['gzip', 'snappy', 'lz4', 'zstd'] as const).map((type) => compression.load(type)));
@@ -96,7 +94,7 @@ describe('whatever is sent', () => {
       fc.boolean(),
       (frame, changes, fixLength) => survives(() => receive(mutate(frame, changes, fixLength))),
     );
-    fc.assert(property, { numRuns: isFull ? 6000 : 1000 });
+    fc.assert(property, { numRuns: isFull() ? 6000 : 1000 });
   });
 
   it('noise as a body of every API and version, either direction', () => {
@@ -108,7 +106,7 @@ describe('whatever is sent', () => {
       survives(() => decodeRequest(api, version, bytes, 0));
       survives(() => decodeResponse(api, version, bytes, 0));
     });
-    fc.assert(property, { numRuns: isFull ? 6000 : 1000 });
+    fc.assert(property, { numRuns: isFull() ? 6000 : 1000 });
   });
 
   it('costs memory in proportion to its own bytes', () => {
@@ -144,6 +142,6 @@ describe('whatever is sent', () => {
         survives(() => [...decodeRecords(batch, 0, { ...options, maxDecompressedBytes: 100_000 })]);
       },
     );
-    fc.assert(property, { numRuns: isFull ? 2000 : 400 });
+    fc.assert(property, { numRuns: isFull() ? 2000 : 400 });
   });
 });

@@ -1,4 +1,4 @@
-process.env['LOG_EXHAUSTIVE'] ??= '1';
+process.env['TEST_FULL'] = 'true';
 await import('./steps-append.test.ts');
 await import('./steps-closing.test.ts');
 await import('./steps-journal.test.ts');

@@ -1,6 +1,6 @@
 import type { Log, SyncPolicy } from '@streambus/log';
+import { isFull } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
-import { isExhaustive } from './support/extent.ts';
 import { Bench } from './support/journal-bench.ts';
 import { appendFrames, bytesOf, frame } from './support/test-log.ts';
 
@@ -48,7 +48,7 @@ it.each([
   'durable frames survive if the policy changes from %s to %s during any step of a write',
   async (from, to) => {
     const policy = (kind: 'acked' | 'os'): SyncPolicy => ({ kind });
-    for (const framesBefore of isExhaustive ? [0, 1, 4] : [4]) {
+    for (const framesBefore of isFull() ? [0, 1, 4] : [4]) {
       for (let step = 0; ; step++) {
         const bench = Object.assign(new Bench(), { maxOpenFiles: 1 });
         const log = await (await bench.start()).open('a', { segmentBytes: 210, sync: policy(from) });
@@ -133,7 +133,7 @@ it('closes after a write that overtook the opening of the file for a sync', asyn
   expect(await afterPowerLoss(bench)).toEqual([0, 1]);
 });
 
-it.each((isExhaustive ? [0, 2, 4] : [4]).flatMap((count) => [false, true].map((wants) => [count, wants] as const)))(
+it.each((isFull() ? [0, 2, 4] : [4]).flatMap((count) => [false, true].map((wants) => [count, wants] as const)))(
   'an error in any step of a group loses nothing, with %i writes in one call; unsynced frames wanted: %s',
   async (writesInOrder, wantsUnsyncedFrames) => {
     const names = ['a', 'b', 'c'];

@@ -1,7 +1,8 @@
 import { createLogResources, type Log, type LogOptions } from '@streambus/log';
 import { DiskError } from '@streambus/runtime';
+import { isFull } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
-import { isExhaustive, stride } from './support/extent.ts';
+import { stride } from './support/extent.ts';
 import { Bench } from './support/journal-bench.ts';
 import { appendFrames, bytesOf, createBench, directory, frame, offsetsIn, readAll } from './support/test-log.ts';
 
@@ -11,7 +12,7 @@ const policies: NonNullable<LogOptions['sync']>[] = [
 ];
 
 describe.each(policies)('with the sync policy $kind', (sync) => {
-  it.each(isExhaustive ? [0, 1, 2] : [1])(
+  it.each(isFull() ? [0, 1, 2] : [1])(
     'keeps durable frames after a kill during a roll and %i clean restarts',
     async (restarts) => {
       for (let step = 0; ; step++) {
@@ -200,7 +201,7 @@ it('has all frames or none after a reset was killed, and the next start has lost
 });
 
 describe.each(['dense', 'sparse'] as const)('with %s offsets', (offsets) => {
-  it.each(isExhaustive ? [0, 1, 2] : [1])(
+  it.each(isFull() ? [0, 1, 2] : [1])(
     'leaves no gap if a truncation at %i is killed before compacted segments',
     async (offset) => {
       for (let step = 0; ; step += stride) {

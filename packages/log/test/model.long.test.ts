@@ -1,2 +1,2 @@
-process.env['LOG_MODEL_RUNS'] ??= '1000';
+process.env['TEST_FULL'] = 'true';
 await import('./model.test.ts');

@@ -11,6 +11,7 @@ import {
   type RecoveryReport,
 } from '@streambus/log';
 import type { Disk } from '@streambus/runtime';
+import { seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom, type DiskLoss, type SeededRandom } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -501,7 +502,7 @@ const retainedBeforeAnUndoneTruncation = 1194654391;
 /** The same with a rewrite of an earlier segment. */
 const rewrittenBeforeAnUndoneTruncation = 677568853;
 
-const numRuns = Number(process.env['LOG_MODEL_RUNS'] ?? 10);
+const numRuns = seedCount(10, 1000);
 
 describe('the log against an array', () => {
   it('holds through any row of operations, crashes and losses of power', async () => {

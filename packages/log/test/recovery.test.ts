@@ -1,7 +1,7 @@
 import { encodeChecksummedFrame } from '@streambus/log';
 import { readWholeFile } from '@streambus/runtime';
+import { isFull } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
-import { isExhaustive } from './support/extent.ts';
 import { flipBit, namesIn, overwrite, segmentPath } from './support/files.ts';
 import { appendFrames, createBench, directory, frame, offsetsIn, readAll, type TestBench } from './support/test-log.ts';
 
@@ -24,7 +24,7 @@ function positionsBelow(end: number): number[] {
     const index = Math.floor(position / frameBytes);
     return index === 1 || ((index === 0 || index >= 9) && [0, 1, 31, 32, 51].includes(position % frameBytes));
   };
-  return [...Array(end).keys()].filter((position) => isExhaustive || isChosen(position));
+  return [...Array(end).keys()].filter((position) => isFull() || isChosen(position));
 }
 
 describe('recovery: a torn tail is cut, reported, and the log goes on', () => {
@@ -119,7 +119,7 @@ describe('recovery: a torn tail is cut, reported, and the log goes on', () => {
 describe('recovery: damage is refused, with file and byte, and nothing is changed', () => {
   it('a flipped bit anywhere but in the last frame', async () => {
     const { content, disk, open } = await killedLog();
-    for (let position = 0; position < content.length - frameBytes; position += isExhaustive ? 5 : 11) {
+    for (let position = 0; position < content.length - frameBytes; position += isFull() ? 5 : 11) {
       await overwrite(disk, segmentPath(0), content);
       await flipBit(disk, segmentPath(0), position, position % 8);
       const damaged = await readWholeFile(disk, segmentPath(0));
@@ -408,7 +408,7 @@ describe('recovery: reads no more than it must', () => {
   });
 
   it('many small frames with a few large reads', async () => {
-    const [count, maxReads] = isExhaustive ? [100_000, 40] : [10_000, 4];
+    const [count, maxReads] = isFull() ? [100_000, 40] : [10_000, 4];
     const { disk, open, clock } = createBench();
     const { log } = await open();
     const payload = [new Uint8Array(20)];

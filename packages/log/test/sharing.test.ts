@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checksummedFrames, type LogOptions, type OpenedLog, openLog } from '@streambus/log';
 import { createNodeDisk, nodeClock } from '@streambus/runtime/node';
+import { isFull } from '@streambus/runtime/seeds';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { isExhaustive } from './support/extent.ts';
 import { appendFrames, bytesOf, frame, offsetsIn, readAll } from './support/test-log.ts';
 
 describe('a log that several want to open', () => {
@@ -80,7 +80,7 @@ describe('a log that several want to open', () => {
     const { log } = await open({ segmentBytes: 300 });
     let isDone = false;
     const writing = (async () => {
-      for (let round = 0; round < (isExhaustive ? 15 : 6); round++) {
+      for (let round = 0; round < (isFull() ? 15 : 6); round++) {
         appendFrames(log, 10);
         await log.flush();
         await log.truncatePrefix(Math.max(0, log.endOffset - 30));

@@ -7,14 +7,13 @@ import {
   openLog,
 } from '@streambus/log';
 import type { Disk, DiskFile } from '@streambus/runtime';
+import { isFull, seedRange } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
-import { isExhaustive } from './support/extent.ts';
 import { flipBit, namesIn, segmentPath } from './support/files.ts';
 import { appendFrames, bytesOf, createBench, directory, frame, readAll } from './support/test-log.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: isExhaustive ? 2 : 1 }, (_, index) => firstSeed + index);
+const seeds = seedRange(1, 2);
 
 /** Windows sends no files. */
 const sendingDisk = { fileSystem: 'posix' } as const;
@@ -62,7 +61,7 @@ describe('reads for a connection that sends files', () => {
   it('leave small frames in their file, also those whose header was split between two blocks of memory', async () => {
     const { open, clock } = createBench(1, sendingDisk);
     const { log } = await open(smallTail);
-    appendFrames(log, isExhaustive ? 20_000 : 6000, 7);
+    appendFrames(log, isFull() ? 20_000 : 6000, 7);
     await clock.until(log.flush());
     const sent = await clock.until(sendAll(log));
     expect(sent.storedBytes).toBeGreaterThan(sent.bytes.length - maxBytes);
@@ -200,7 +199,7 @@ it.each(seeds)('readers get the frames of their time, whatever happens to the lo
       ({ log } = await open(options, { resources }));
     },
   ];
-  for (let step = 0; step < (isExhaustive ? 40 : 20); step++) {
+  for (let step = 0; step < (isFull() ? 40 : 20); step++) {
     await steps[random.below(steps.length)]?.();
     let next = log.startOffset;
     for (let count = 0; count < 4 && next < log.endOffset; count++) {

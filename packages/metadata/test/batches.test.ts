@@ -13,6 +13,7 @@ import {
   supportedFeatures,
 } from '@streambus/metadata';
 import type { Random } from '@streambus/runtime';
+import { firstSeed as seed } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import {
@@ -28,8 +29,6 @@ import {
   withIsr,
 } from './cluster.ts';
 import { denseCommand, denseSetup, pick } from './dense-commands.ts';
-
-const seed = Number(process.env['TEST_SEED'] ?? 1);
 
 function nextCommand(random: Random, state: MetadataState): SingleCommand {
   if (random.below(4) > 0) return denseCommand(random, state);

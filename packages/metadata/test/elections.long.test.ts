@@ -1,2 +1,2 @@
-process.env['METADATA_ELECTION_RUNS'] ??= '30';
+process.env['TEST_FULL'] = 'true';
 await import('./elections.test.ts');

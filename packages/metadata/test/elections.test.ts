@@ -6,6 +6,7 @@ import {
   partitionEpoch,
   supportedFeatures,
 } from '@streambus/metadata';
+import { firstSeed as seed, seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import {
@@ -25,8 +26,7 @@ import {
 import { denseCommand, denseSetup } from './dense-commands.ts';
 import { plainResult, plainState, SequentialModel } from './model/sequential-model.ts';
 
-const seed = Number(process.env['TEST_SEED'] ?? 1);
-const runs = Number(process.env['METADATA_ELECTION_RUNS'] ?? 1);
+const runs = seedCount(1, 30);
 
 const where = { name: 't', partition: 0 };
 const fence = (brokerId: number) => ({ kind: 'fenceBroker', ...identity(brokerId) }) as const;

@@ -1,2 +1,2 @@
-process.env['METADATA_FILTER_RUNS'] ??= '30';
+process.env['TEST_FULL'] = 'true';
 await import('./partition-filters.test.ts');

@@ -15,12 +15,12 @@ import {
   supportedFeatures,
 } from '@streambus/metadata';
 import { randomCommand } from '@streambus/metadata/testing';
+import { firstSeed, seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { expectSame } from './cluster.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const runs = Number(process.env['METADATA_FILTER_RUNS'] ?? 1);
+const runs = seedCount(1, 30);
 
 function cluster(brokerIds: readonly number[], topics: number, partitionCount: number): MetadataState {
   const endpoints = [{ listener: 'kafka', host: 'h', port: 1 }];

@@ -1,10 +1,9 @@
 import { applyCommand, emptyState, type SingleCommand, supportedFeatures } from '@streambus/metadata';
+import { firstSeed as seed } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { it } from 'vitest';
 import { endpoints, expectSame, identity, raiseTo, topicId } from './cluster.ts';
 import { plainState, SequentialModel } from './model/sequential-model.ts';
-
-const seed = Number(process.env['TEST_SEED'] ?? 1);
 
 // Replicas of all versions must break ties in the same way.
 it.each([1, 2, 3])(`replicas on %i racks are placed exactly as in the model (TEST_SEED=${seed})`, (rackCount) => {

@@ -1,2 +1,2 @@
-process.env['METADATA_MODEL_RUNS'] ??= '250';
+process.env['TEST_FULL'] = 'true';
 await import('./sequential-model.test.ts');

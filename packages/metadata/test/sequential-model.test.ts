@@ -12,6 +12,7 @@ import {
   stateFromContent,
 } from '@streambus/metadata';
 import { randomCommand } from '@streambus/metadata/testing';
+import { seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -19,7 +20,7 @@ import { expectSame } from './cluster.ts';
 import { plainResult, plainState, SequentialModel } from './model/sequential-model.ts';
 
 const seeds = fc.integer({ min: 0, max: 2 ** 32 });
-const modelRuns = Number(process.env['METADATA_MODEL_RUNS'] ?? 2);
+const modelRuns = seedCount(2, 250);
 
 /** Commands that fit the state that those before them leave behind. */
 function randomCommands(seed: number, count: number): MetadataCommand[] {

@@ -1,9 +1,9 @@
 import { startTestCluster } from '@streambus/raft-node/testing';
 import { replaceFile } from '@streambus/runtime';
+import { sized } from '@streambus/runtime/seeds';
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { takeImage } from './disk-image.ts';
-import { sized } from './effort.ts';
 import { createJournal, decode, encode } from './journal.ts';
 import { expectWarnings } from './warnings.ts';
 

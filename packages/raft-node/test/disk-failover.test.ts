@@ -1,7 +1,7 @@
 import type { RaftNodeEvent } from '@streambus/raft-node';
 import { startTestCluster, type TestCluster, type TestMember } from '@streambus/raft-node/testing';
+import { sized } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
-import { sized } from './effort.ts';
 import { createJournal, decode, encode, type JournalMachine } from './journal.ts';
 import { expectWarnings } from './warnings.ts';
 

@@ -1,2 +1,2 @@
-process.env['RAFT_NODE_CRASH_SEEDS'] = '30';
+process.env['TEST_FULL'] = 'true';
 await import('./durability.test.ts');

@@ -1,5 +1,6 @@
 import { createRaftNode, type RaftNode, RaftNodeError, type SessionStamp } from '@streambus/raft-node';
 import { createMortalDisk, type MortalDisk } from '@streambus/raft-node/testing';
+import { seedRange } from '@streambus/runtime/seeds';
 import {
   createManualClock,
   createMemoryDisk,
@@ -236,11 +237,9 @@ async function settle<T>(
 }
 
 const lives = 24;
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Number(process.env['RAFT_NODE_CRASH_SEEDS'] ?? 1);
 
 describe('a node that crashes between any two operations of its disk', () => {
-  it.each(Array.from({ length: seeds }, (_, at) => firstSeed + at))(
+  it.each(seedRange(1, 30))(
     'has every acknowledged proposal once, at the position of its result, and none that was rejected (TEST_SEED=%i)',
     async (seed) => {
       const ordeal = new Ordeal(seed);

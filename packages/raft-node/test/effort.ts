@@ -1,7 +1,4 @@
-/** Chooses between the size of an ordinary test, and the one with which `full-size.long.test.ts` repeats it. */
-export function sized<Size>(ordinary: Size, full: Size): Size {
-  return process.env['RAFT_NODE_FULL_SIZE'] === undefined ? ordinary : full;
-}
+import { sized } from '@streambus/runtime/seeds';
 
 /** The integers from `first` to `last`. Ordinary tests get two at each end, and every seventh in between. */
 export function sampleRange(first: number, last: number): number[] {

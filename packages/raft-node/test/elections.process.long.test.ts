@@ -1,9 +1,10 @@
+import { firstSeed as seed } from '@streambus/runtime/seeds';
 import { Namespaces, noNamespaces } from '@streambus-testing/namespaces';
 import { describe, expect, it } from 'vitest';
 import { failOver, restartFollower } from './processes/failover.ts';
 import { findFaults } from './processes/faults.ts';
 import type { NodeProcess } from './processes/node-process.ts';
-import { ProcessCluster } from './processes/process-cluster.ts';
+import { RaftCluster } from './processes/raft-cluster.ts';
 import { noSmallDisks, SmallDisk } from './processes/small-disk.ts';
 import { stallEventLoops } from './processes/stalled-load.ts';
 
@@ -12,7 +13,6 @@ import { stallEventLoops } from './processes/stalled-load.ts';
  * (cluster.test.ts, disk-failover.test.ts), and measured by the programs in bench/.
  */
 
-const seed = Number(process.env['TEST_SEED'] ?? 1);
 const clients = 2;
 /** An election timeout of 100 seconds, so that a busy machine causes no election. */
 const longTimeout = { electionTimeoutTicks: 1000 };
@@ -26,7 +26,7 @@ async function untilProgress(nodes: readonly NodeProcess[]): Promise<void> {
 
 describe('three processes under load lose no acknowledged entry, and apply each once and in order', () => {
   it('when the leader is killed five times, and frozen once', async () => {
-    await using cluster = await ProcessCluster.start();
+    await using cluster = await RaftCluster.start();
     await cluster.load(clients);
     for (let round = 0; round < 5; round++) await failOver(cluster, 'kill', clients);
     await failOver(cluster, 'freeze', clients);
@@ -34,7 +34,7 @@ describe('three processes under load lose no acknowledged entry, and apply each 
   });
 
   it('when followers are killed and restarted while logs are compacted, which causes no election', async () => {
-    await using cluster = await ProcessCluster.start({ raft: { snapshotAfterEntries: 200, ...longTimeout } });
+    await using cluster = await RaftCluster.start({ raft: { snapshotAfterEntries: 200, ...longTimeout } });
     await cluster.load(clients);
     const before = await cluster.leadership();
     for (let round = 0; round < 5; round++) expect(await restartFollower(cluster, clients)).toEqual(before);
@@ -42,7 +42,7 @@ describe('three processes under load lose no acknowledged entry, and apply each 
   });
 
   it(`when event loops are blocked at random for up to 800 ms (TEST_SEED=${seed})`, async () => {
-    await using cluster = await ProcessCluster.start();
+    await using cluster = await RaftCluster.start();
     await cluster.load(clients);
     const { stalls } = await stallEventLoops(cluster, { forMs: 10_000, maxStallMs: 800, seed });
     expect(stalls).toBeGreaterThan(0);
@@ -55,11 +55,7 @@ describe('three processes under load lose no acknowledged entry, and apply each 
     async () => {
       using network = new Namespaces(3);
       const transport = { plaintext: 'anywhere-without-encryption' } as const;
-      await using cluster = await ProcessCluster.start({
-        peers: network.peers,
-        namespaceOf: network.nameOf,
-        transport,
-      });
+      await using cluster = await RaftCluster.start({ network, transport });
       await cluster.load(clients);
       for (const direction of ['both', 'outbound', 'inbound']) {
         const { leader } = await cluster.leadership();
@@ -81,7 +77,7 @@ describe('three processes under load lose no acknowledged entry, and apply each 
     `when the leader's disk fills up: it hands over, serves stale reads, and rejoins when there is space${skipped(noSmallDisks)}`,
     async () => {
       // With so long a timeout, only a handover can give the cluster another leader.
-      await using cluster = await ProcessCluster.spawn({ raft: longTimeout });
+      await using cluster = await RaftCluster.spawn({ raft: longTimeout });
       using disk = new SmallDisk(cluster.directoryOf(1), 128 * 1024);
       await cluster.startAll();
       await cluster.node((await cluster.leadership()).leader).call('transferLeadership', 1);

@@ -1,4 +1,4 @@
-process.env['RAFT_NODE_FULL_SIZE'] = '1';
+process.env['TEST_FULL'] = 'true';
 await import('./cluster.test.ts');
 await import('./disk-failover.test.ts');
 await import('./propose-once.test.ts');

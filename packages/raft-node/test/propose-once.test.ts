@@ -1,6 +1,6 @@
 import { startTestCluster } from '@streambus/raft-node/testing';
+import { sized } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
-import { sized } from './effort.ts';
 import { createJournal, decode, encode } from './journal.ts';
 
 it('proposeOnce outlives leaders that are killed while it waits, and is applied once', async () => {

@@ -1,2 +1,2 @@
-process.env['RAFT_NODE_SEEDS'] ??= '500';
+process.env['TEST_FULL'] = 'true';
 await import('./simulation.test.ts');

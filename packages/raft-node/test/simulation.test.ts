@@ -1,14 +1,14 @@
+import { firstSeed, seedCount } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { runScenario, type Tally } from './simulation/scenario.ts';
 import { recordWarnings } from './warnings.ts';
 
-const seeds = Number(process.env['RAFT_NODE_SEEDS'] ?? 1);
-const first = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = seedCount(1, 500);
 const seedsPerTest = 20;
 const bug = /broke an invariant|refused what it must take|state machine threw/;
 
-for (let from = first; from < first + seeds; from += seedsPerTest) {
-  const end = Math.min(from + seedsPerTest, first + seeds);
+for (let from = firstSeed; from < firstSeed + seeds; from += seedsPerTest) {
+  const end = Math.min(from + seedsPerTest, firstSeed + seeds);
   it(`seeds ${from} to ${end - 1}: there is one cluster, and a leader whenever a majority runs`, async () => {
     using warnings = recordWarnings();
     const tally: Tally = {};

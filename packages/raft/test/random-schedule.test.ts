@@ -1,13 +1,15 @@
 import { createRaft, isRaftError, MemoryStorage, nodeId } from '@streambus/raft';
 import { type RandomScheduleOptions, runRandomSchedule } from '@streambus/raft/testing';
+import { chosenCount, chosenSeed, sized } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Figures } from './schedules/figures.ts';
 import { possibleCombinations, refusedCombinations, scheduleOfSeed } from './schedules/schedule-of-seed.ts';
 
 /** The long test runs more seeds, and fresh ones. So few must be fixed to inject every kind of fault. */
-const schedules = Number(process.env['RAFT_SCHEDULES'] ?? 168);
-const testSeed = Number(process.env['RAFT_SCHEDULE_SEED'] ?? 0);
+const testSeed = sized(0, chosenSeed ?? 0);
+/** Each of the `TEST_SEEDS` has one schedule for each combination. */
+const schedules = chosenCount === undefined ? sized(168, 5000) : chosenCount * possibleCombinations.length;
 /** A multiple of the number of combinations, because a seed selects its combination by the remainder. */
 const firstSeed = (testSeed % 2 ** 24) * possibleCombinations.length;
 
@@ -26,7 +28,7 @@ function named(combination: object): string {
   return [...parts, 'readOnlyMode' in combination ? `${combination.readOnlyMode} reads` : ''].join(', ');
 }
 
-describe(`five safety properties after each of 200 steps, and convergence, in ${schedules} random schedules (TEST_SEED=${testSeed})`, () => {
+describe(`five safety properties after each of 200 steps, and convergence, in ${schedules} random schedules from seed ${testSeed}`, () => {
   const count = possibleCombinations.length;
   it.each(possibleCombinations.map((combination, at) => ({ at, name: named(combination) })))(
     '$name, 3 and 5 nodes',
@@ -39,6 +41,8 @@ describe(`five safety properties after each of 200 steps, and convergence, in ${
         figures.add(options.steps, report);
       }
       expect(figures.steps).toBe(figures.schedules * 200);
+      // A replay of a few seeds need not inject every fault.
+      if (schedules < 168) return;
       for (const figure of [figures.elections, figures.committed, figures.reads, ...Object.values(figures.faults)]) {
         expect(figure).toBeGreaterThan(figures.schedules / 4);
       }

@@ -1,8 +1,8 @@
+import { firstSeed, seedRange } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
 import { type ClusterOptions, SimulatedCluster } from './cluster/simulated-cluster.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['REPLICA_SEEDS'] ?? 40) }, (_, index) => firstSeed + index);
+const seeds = seedRange(40);
 
 const run = (options: ClusterOptions) => new SimulatedCluster(options).run(120);
 
@@ -22,7 +22,8 @@ describe('replicas whose brokers die, are cut off and hear late', () => {
       acknowledged += report.acknowledged;
       leaderEpochs += report.leaderEpochs;
     }
-    // Something was at stake.
+    // Something was at stake, though not in each seed.
+    if (seeds.length === 1) return;
     expect(acknowledged).toBeGreaterThan(10 * seeds.length);
     expect(leaderEpochs).toBeGreaterThan(2 * seeds.length);
   });

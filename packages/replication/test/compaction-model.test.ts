@@ -1,6 +1,7 @@
 import { type CompressionType, compressionTypes, encodeRecordBatch } from '@streambus/kafka';
 import { openPartition, type Partition, soleReplica } from '@streambus/replication';
 import { silentLogger } from '@streambus/runtime';
+import { seedCount } from '@streambus/runtime/seeds';
 import { createManualClock, createMemoryDisk, createSeededRandom, type DiskLoss } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -170,7 +171,7 @@ async function play(seed: number): Promise<void> {
 
 describe('a compacted log against a map', () => {
   it('gives every reader the latest value of each key, through any row of crashes', async () => {
-    const numRuns = Number(process.env['COMPACTION_MODEL_RUNS'] ?? 2);
+    const numRuns = seedCount(2, 60);
     await fc.assert(fc.asyncProperty(fc.nat(), play), { numRuns, endOnFailure: true });
   });
 });

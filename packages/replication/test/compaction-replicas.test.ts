@@ -1,5 +1,6 @@
 import { encodeRecordBatch } from '@streambus/kafka';
 import type { Partition } from '@streambus/replication';
+import { seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom, type SeededRandom } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -144,7 +145,7 @@ describe('replicas that compact their logs, each independently', () => {
   });
 
   it('show every reader the latest value of each key, whichever it reads from', async () => {
-    const numRuns = Number(process.env['COMPACTION_REPLICAS_RUNS'] ?? 2);
+    const numRuns = seedCount(2, 100);
     await fc.assert(fc.asyncProperty(fc.nat(), play), { numRuns, endOnFailure: true });
   });
 });

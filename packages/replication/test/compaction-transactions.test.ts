@@ -1,5 +1,6 @@
 import { batchIsControl, encodeRecordBatch, nextBatch } from '@streambus/kafka';
 import type { AppendResult, Partition } from '@streambus/replication';
+import { seedCount } from '@streambus/runtime/seeds';
 import { createMemoryDisk, createSeededRandom, type SeededRandom } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -237,7 +238,7 @@ describe('a compacted log with transactions', () => {
   });
 
   it('shows every reader the committed value of each key, whichever replica it reads', async () => {
-    const numRuns = Number(process.env['COMPACTION_TRANSACTIONS_RUNS'] ?? 1);
+    const numRuns = seedCount(1, 30);
     await fc.assert(fc.asyncProperty(fc.nat(), play), { numRuns, endOnFailure: true });
   });
 });

@@ -1,6 +1,7 @@
 import { nextBatch } from '@streambus/kafka';
 import type { ReplicaMemory } from '@streambus/replication';
 import { readWholeFile } from '@streambus/runtime';
+import { isFull } from '@streambus/runtime/seeds';
 import { createMemoryDisk, type MemoryDisk } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { createReplicas, registration, send, valuesIn } from './replicas.ts';
@@ -62,9 +63,7 @@ async function leaderWithEpochs(disk: MemoryDisk, memory: ReplicaMemory) {
   return { ...replicas, leader };
 }
 
-/** Set by all-cases.long.test.ts. */
-const runsAllCases = process.env['REPLICATION_ALL_CASES'] === '1';
-const bits = runsAllCases ? Array.from({ length: 32 }, (_, bit) => bit) : [0, 2, 3, 16, 31];
+const bits = isFull() ? Array.from({ length: 32 }, (_, bit) => bit) : [0, 2, 3, 16, 31];
 const epochs = [
   { epoch: 2, startOffset: 0 },
   { epoch: 5, startOffset: 2 },

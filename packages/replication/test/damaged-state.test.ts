@@ -1,14 +1,13 @@
 import { createCompression, encodeRecordBatch } from '@streambus/kafka';
 import { type AppendResult, openPartition, type Partition, soleReplica } from '@streambus/replication';
 import { readWholeFile, replaceFile, silentLogger } from '@streambus/runtime';
+import { isFull } from '@streambus/runtime/seeds';
 import { createManualClock, createMemoryDisk, type MemoryDisk } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { testSettings } from './settings.ts';
 
 const directory = '/data/orders/0';
 const stateFile = `${directory}/partition-state.json`;
-/** Set by all-cases.long.test.ts. */
-const runsAllCases = process.env['REPLICATION_ALL_CASES'] === '1';
 const clock = createManualClock();
 const settings = testSettings({ compacted: true, log: { segmentBytes: 100 } });
 
@@ -86,7 +85,7 @@ describe('a damaged state file', () => {
     const file = await readWholeFile(disk, stateFile);
     expect(await stateWith(disk, file)).toMatchObject({ ...whole, warnings: [] });
     for (const [position, byte] of file.entries()) {
-      if (!runsAllCases && position % 50 > 0) continue;
+      if (!isFull() && position % 50 > 0) continue;
       const damaged = Uint8Array.from(file).fill(byte ^ 1, position, position + 1);
       const state = await stateWith(disk, damaged);
       expect(state, `byte ${position}`).toMatchObject({ ...whole, warnings: [{ path: stateFile }] });

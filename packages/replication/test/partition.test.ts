@@ -16,14 +16,13 @@ import {
 } from '@streambus/replication';
 import { type Disk, silentLogger } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
+import { isFull } from '@streambus/runtime/seeds';
 import { createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { mortalDisk } from './mortal-disk.ts';
 import { testSettings } from './settings.ts';
 
-/** Set by all-cases.long.test.ts. */
-const runsAllCases = process.env['REPLICATION_ALL_CASES'] === '1';
 const compression = createCompression();
 
 async function open(disk: Disk, settings: PartitionSettings = testSettings(), leaderEpoch = 0): Promise<Partition> {
@@ -268,7 +267,7 @@ describe('reading', () => {
         expect(found && { offset: found.offset, timestampMs: found.timestampMs }).toEqual(expected);
       },
     );
-    await fc.assert(property, { numRuns: runsAllCases ? 200 : 20 });
+    await fc.assert(property, { numRuns: isFull() ? 200 : 20 });
   });
 });
 
@@ -338,7 +337,7 @@ describe('after a restart', () => {
         }
       },
     );
-    await fc.assert(property, { numRuns: runsAllCases ? 200 : 12 });
+    await fc.assert(property, { numRuns: isFull() ? 200 : 12 });
   });
 });
 

@@ -1,10 +1,9 @@
 import { createNodeNetwork, createNodeTls, nodeClock, nodeRandom } from '@streambus/runtime/node';
+import { firstSeed as seed } from '@streambus/runtime/seeds';
 import { createManualClock, createMemoryNetwork, createSeededRandom } from '@streambus/runtime/testing';
 import { transportCompliance } from '@streambus/transport/testing';
 import { describe, expect, it } from 'vitest';
 import { hubContext, networkContext } from './support/compliance-contexts.ts';
-
-const seed = Number(process.env['TEST_SEED'] ?? 1);
 
 describe.each([
   ['createTransport, over TCP', () => networkContext(nodeClock, nodeRandom, createNodeNetwork())],

@@ -1,3 +1,4 @@
+import { isFull } from '@streambus/runtime/seeds';
 import {
   createManualClock,
   createMemoryNetwork,
@@ -7,10 +8,9 @@ import {
 import { transportCompliance } from '@streambus/transport/testing';
 import { describe, expect, it } from 'vitest';
 import { hubContext, networkContext } from './support/compliance-contexts.ts';
-import { isFullSize } from './support/size.ts';
 
 const costly = /1000 of them at once|a sender that waits for onRoom|a flood of sends/;
-const cases = transportCompliance.filter(({ name }) => isFullSize || !costly.test(name));
+const cases = transportCompliance.filter(({ name }) => isFull() || !costly.test(name));
 
 describe('createMemoryTransportHub, with delays of up to 5 ms', () => {
   it.each(cases)('$name', async ({ run }) => {

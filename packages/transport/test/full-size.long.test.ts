@@ -1,11 +1,12 @@
 import { describe } from 'vitest';
 
-process.env['TRANSPORT_FULL_SIZE'] = '1';
+process.env['TEST_FULL'] = 'true';
 
 describe.each([
   '../src/wire/frame-reader.test.ts',
   './compliance.test.ts',
   './messenger.test.ts',
+  './parity.test.ts',
   './readme.test.ts',
   './simulated-peer.test.ts',
   './tls.test.ts',

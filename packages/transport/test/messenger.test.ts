@@ -1,3 +1,4 @@
+import { sized } from '@streambus/runtime/seeds';
 import { createManualClock, createMemoryNetwork, createRecordingLogger } from '@streambus/runtime/testing';
 import {
   type AnyChannel,
@@ -14,7 +15,6 @@ import {
 } from '@streambus/transport';
 import { createMemoryTransportHub } from '@streambus/transport/testing';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { sized } from './support/size.ts';
 
 const double = defineRequest<number, number>({ name: 'double', maxOpenRequests: 4 });
 const any = defineRequest({ name: 'any' });

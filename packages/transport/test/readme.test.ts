@@ -1,8 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { freePort } from '@streambus/runtime/node';
+import { isFull } from '@streambus/runtime/seeds';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { runAsProgram, runReadmeExample } from '../../../scripts/readme-example.ts';
-import { isFullSize } from './support/size.ts';
 
 it('in the first example of README.md, one node gets the response of another', async () => {
   await runReadmeExample(import.meta.url, async (file) => {
@@ -12,7 +12,7 @@ it('in the first example of README.md, one node gets the response of another', a
   });
 });
 
-if (isFullSize)
+if (isFull())
   it('in its example under “Channels”, two peers exchange a message in at most 12 lines', async () => {
     await runReadmeExample(
       import.meta.url,
@@ -27,7 +27,7 @@ if (isFullSize)
     );
   });
 
-if (isFullSize)
+if (isFull())
   it('its example under “Test your own transport” runs', async () => {
     const log = vi.spyOn(console, 'log').mockReturnValue();
     onTestFinished(() => log.mockRestore());

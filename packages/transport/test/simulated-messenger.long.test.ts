@@ -1,3 +1,2 @@
-process.env['MESSENGER_SEEDS'] ??= '100';
-process.env['MESSENGER_FIRST_SEED'] = process.env['TEST_SEED'] ?? '1';
+process.env['TEST_FULL'] = 'true';
 await import('./simulated-messenger.test.ts');

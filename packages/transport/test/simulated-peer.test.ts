@@ -1,3 +1,4 @@
+import { sized } from '@streambus/runtime/seeds';
 import { bytesCodec, defineChannel, type TransportOptions } from '@streambus/transport';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { peerDownReasons } from '../src/api/reasons.ts';
@@ -10,7 +11,6 @@ import {
   type SimulatedNode,
   SimulatedWorld,
 } from './support/simulated-world.ts';
-import { sized } from './support/size.ts';
 
 const channel = defineChannel({ name: 'c', codec: bytesCodec, maxQueuedMessages: 4 });
 const dropping = defineChannel({ name: 'd', codec: bytesCodec, maxQueuedMessages: 1000, whilePeerIsDown: 'drop' });

@@ -1,3 +1,2 @@
-process.env['SWARM_SEEDS'] = '200';
-process.env['SWARM_FIRST_SEED'] = process.env['TEST_SEED'] ?? '1';
+process.env['TEST_FULL'] = 'true';
 await import('./simulated-swarm.test.ts');

@@ -1,9 +1,12 @@
+import { seedRange, sized } from '@streambus/runtime/seeds';
 import { afterAll, describe, expect, it } from 'vitest';
 import { Swarm } from './support/swarm.ts';
 
 /** The long test runs more seeds, and fresh ones. So few must be fixed to cover every kind of event. */
-const firstSeed = Number(process.env['SWARM_FIRST_SEED'] ?? 1);
-const seeds = Number(process.env['SWARM_SEEDS'] ?? 10);
+const seeds = sized(
+  Array.from({ length: 10 }, (_, at) => 1 + at),
+  seedRange(200),
+);
 const steps = 60;
 
 async function run(seed: number): Promise<readonly string[]> {
@@ -12,7 +15,7 @@ async function run(seed: number): Promise<readonly string[]> {
     await swarm.run(steps);
   } catch (cause) {
     const trace = swarm.trace.slice(-40).join('\n');
-    throw new Error(`TEST_SEED=${seed} repeats this in the long test: ${(cause as Error).message}\n${trace}`, {
+    throw new Error(`${(cause as Error).message}\n${trace}`, {
       cause,
     });
   }
@@ -23,17 +26,17 @@ describe('three to five nodes, with partitions, resets, killed processes and rem
   const seen = new Set<string>();
   let runs = 0;
 
-  it.each(Array.from({ length: seeds }, (_, at) => firstSeed + at))('keep their invariants: seed %i', async (seed) => {
+  it.each(seeds)('keep their invariants (TEST_SEED=%i)', async (seed) => {
     for (const line of await run(seed)) seen.add(line.replace(/^\S+ \S+ /, '').replace(/ \d+/g, ''));
     runs++;
   });
 
   afterAll(() => {
     // Only a complete set of runs has to cover every kind of event.
-    if (runs < seeds) return;
+    if (runs < sized(10, 200)) return;
     const events = ['up', 'gone', 'unreachable', 'room work', 'room snapshots'];
     const downs = ['stopped', 'reset', 'silent', 'replaced', 'removed', 'local-stop'].map((reason) => `down ${reason}`);
-    expect([...seen], `TEST_SEED=${firstSeed}`).toEqual(expect.arrayContaining([...events, ...downs]));
+    expect([...seen], `TEST_SEED=${seeds[0]}`).toEqual(expect.arrayContaining([...events, ...downs]));
   });
 
   it('a run depends only on its seed', async () => {

@@ -1,12 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import type { TlsCredentials } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
+import { sized } from '@streambus/runtime/seeds';
 import { createManualClock, createMemoryNetwork, createMemoryTls } from '@streambus/runtime/testing';
 import type { Transport } from '@streambus/transport';
 import { createCertificateAuthority } from '@streambus-testing/certificates';
+import { startTcpProxy, type TcpProxy } from '@streambus-testing/processes';
 import { describe, expect, it } from 'vitest';
-import { sized } from './support/size.ts';
-import { TcpProxy } from './tls/tcp-proxy.ts';
 import {
   ca,
   connected,
@@ -34,7 +34,7 @@ async function startPair(stack: AsyncDisposableStack, options: Partial<Record<1 
   const [oneMeets, twoMeets] = [watchingTls(), watchingTls()];
   const one = stack.use(await startTlsNode({ nodeId: 1, tlsPort: oneMeets, ...options[1] }));
   const two = stack.use(await startTlsNode({ nodeId: 2, tlsPort: twoMeets, ...options[2] }));
-  const proxy = stack.use(await TcpProxy.start(two.port));
+  const proxy = stack.use(await startTcpProxy(two.port));
   two.transport.setPeers([{ id: 1, address: nowhere }]);
   one.transport.setPeers([{ id: 2, address: proxy.address }]);
   await connected(one, two);

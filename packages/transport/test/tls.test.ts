@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
+import { isFull } from '@streambus/runtime/seeds';
 import type { TransportTlsOptions } from '@streambus/transport';
+import { startTcpProxy, type TcpProxyOptions } from '@streambus-testing/processes';
 import { describe, expect, it } from 'vitest';
-import { isFullSize } from './support/size.ts';
-import { TcpProxy } from './tls/tcp-proxy.ts';
 import {
   beats,
   blobs,
@@ -25,29 +25,32 @@ async function startBehindProxies(stack: AsyncDisposableStack, count: number, op
   for (let nodeId = 1; nodeId <= count; nodeId++) {
     nodes.push(stack.use(await startTlsNode({ ...options, nodeId })));
   }
-  const proxies: TcpProxy[] = [];
+  const captures: Buffer[][] = [];
+  const saw = (text: string): boolean => captures.some((chunks) => Buffer.concat(chunks).includes(text));
   for (const { transport, id } of nodes) {
     const peers = nodes
       .filter((other) => other.id !== id)
       .map(async (other) => {
-        const proxy = stack.use(await TcpProxy.start(other.port));
-        proxies.push(proxy);
+        const chunks: Buffer[] = [];
+        captures.push(chunks);
+        const capture = (chunk: Buffer): void => void chunks.push(chunk);
+        const proxy = stack.use(await startTcpProxy(other.port, { onRequest: capture, onResponse: capture }));
         return { id: other.id, address: proxy.address };
       });
     transport.setPeers(await Promise.all(peers));
   }
   await connected(...nodes);
-  return { nodes, proxies };
+  return { nodes, captures, saw };
 }
 
 /** Two nodes of which the first dials the second through a proxy, and the second never dials. */
-async function startPairBehindProxy(stack: AsyncDisposableStack) {
+async function startPairBehindProxy(stack: AsyncDisposableStack, options?: TcpProxyOptions) {
   const dialler = stack.use(await startTlsNode({ nodeId: 1 }));
   const acceptor = stack.use(await startTlsNode({ nodeId: 2 }));
-  const proxy = stack.use(await TcpProxy.start(acceptor.port));
+  const proxy = stack.use(await startTcpProxy(acceptor.port, options));
   acceptor.transport.setPeers([{ id: 1, address: nowhere }]);
   dialler.transport.setPeers([{ id: 2, address: proxy.address }]);
-  return { dialler, acceptor, proxy };
+  return { dialler, acceptor };
 }
 
 /** Sends from each node to each other, and waits for all of it. */
@@ -71,34 +74,35 @@ describe.concurrent('mutual TLS', () => {
 
   it('hides messages and the names of channels, cluster and peers on the wire', async () => {
     await using stack = new AsyncDisposableStack();
-    const { nodes, proxies } = await startBehindProxies(stack, 3, { clusterId: 'a-secret-cluster' });
+    const { nodes, captures, saw } = await startBehindProxies(stack, 3, { clusterId: 'a-secret-cluster' });
     await talk(nodes, 'a secret note');
     const [node] = nodes as [TlsNode];
-    expect(proxies.reduce((sum, { seen }) => sum + Buffer.concat(seen).length, 0)).toBeGreaterThan(1000);
+    expect(captures.reduce((sum, seen) => sum + Buffer.concat(seen).length, 0)).toBeGreaterThan(1000);
     for (const secret of ['SBTP', 'a secret note', 'notes', 'a-secret-cluster', 'node-1', 'node-2', 'Test authority']) {
-      expect(proxies.some((proxy) => proxy.saw(secret))).toBe(false);
+      expect(saw(secret)).toBe(false);
     }
     // The same eyes see all of it where there is no TLS.
     const without = await startBehindProxies(stack, 2, { clusterId: 'a-secret-cluster', tls: 'none' });
     await talk(without.nodes, 'a secret note');
     for (const secret of ['SBTP', 'a secret note', 'notes', 'a-secret-cluster']) {
-      expect(without.proxies.some((proxy) => proxy.saw(secret))).toBe(true);
+      expect(without.saw(secret)).toBe(true);
     }
     expect(node.transport.metrics().refusedHandshakes.malformed).toBe(0);
   });
 
   it('a byte that is changed on the wire is not delivered and ends the connection; the next connection works', async () => {
     await using stack = new AsyncDisposableStack();
-    const { dialler, acceptor, proxy } = await startPairBehindProxy(stack);
+    let changesNext = false;
+    const { dialler, acceptor } = await startPairBehindProxy(stack, {
+      onRequest(bytes) {
+        // The chunk may hold several records, such as the message and then a pong. No record after the first is read.
+        const afterRecordHeader = 5;
+        if (changesNext) bytes.writeUInt8(bytes.readUInt8(afterRecordHeader) ^ 1, afterRecordHeader);
+        changesNext = false;
+      },
+    });
     await connected(dialler, acceptor);
-    proxy.tamper = (bytes) => {
-      proxy.tamper = (same) => same;
-      const changed = Buffer.from(bytes);
-      // The chunk may hold several records, such as the message and then a pong. No record after the first is read.
-      const afterRecordHeader = 5;
-      changed.writeUInt8(changed.readUInt8(afterRecordHeader) ^ 1, afterRecordHeader);
-      return changed;
-    };
+    changesNext = true;
     dialler.transport.send(2, notes, { text: 'changed' });
     await until('both have lost the connection', () =>
       [acceptor, dialler].every(({ events }) => events.some((event) => event.startsWith('down'))),
@@ -108,7 +112,7 @@ describe.concurrent('mutual TLS', () => {
     expect(acceptor.received).toEqual(['1: after']);
   });
 
-  if (isFullSize)
+  if (isFull())
     it('10 MiB messages both ways arrive as they were; urgent ones overtake them', async () => {
       await using stack = new AsyncDisposableStack();
       const one = stack.use(await startTlsNode({ nodeId: 1 }));
@@ -186,7 +190,7 @@ describe.concurrent('peer identity', () => {
     // After its first attempt it waits; only a wish that is heard makes it dial again.
     const honest = stack.use(await startTlsNode({ nodeId: 1, minBackoffMs: 3_600_000, maxBackoffMs: 3_600_000 }));
     const other = stack.use(await startTlsNode(liar(2, 3)));
-    const decoy = stack.use(await TcpProxy.start(nowhere.port));
+    const decoy = stack.use(await startTcpProxy(nowhere.port));
     honest.transport.setPeers([{ id: 2, address: decoy.address }]);
     await until('the first attempt has failed', () => honest.metricsOf(2).connectFailures.lost > 0);
     other.transport.setPeers([honest.asPeer]);
@@ -212,7 +216,7 @@ describe.concurrent('peer identity', () => {
   it('a connection that is redirected to another node is refused by its certificate', async () => {
     await using stack = new AsyncDisposableStack();
     const [one, three] = [stack.use(await startTlsNode({ nodeId: 1 })), stack.use(await startTlsNode({ nodeId: 3 }))];
-    const proxy = stack.use(await TcpProxy.start(three.port));
+    const proxy = stack.use(await startTcpProxy(three.port));
     three.transport.setPeers([{ id: 1, address: nowhere }]);
     one.transport.setPeers([{ id: 2, address: proxy.address }]);
     await logged(one, 'refused a handshake', { reason: 'certificate-name', detail });
@@ -225,7 +229,7 @@ describe.concurrent('peer identity', () => {
   it('a connection that is redirected back to the dialer is refused by its certificate', async () => {
     await using stack = new AsyncDisposableStack();
     const one = stack.use(await startTlsNode({ nodeId: 1 }));
-    const mirror = stack.use(await TcpProxy.start(one.port));
+    const mirror = stack.use(await startTcpProxy(one.port));
     one.transport.setPeers([{ id: 2, address: mirror.address }]);
     const own = "node 2 needs a certificate with the name 'node-2'; this one has: node-1";
     await logged(one, 'refused a handshake', { reason: 'certificate-name', detail: own });

@@ -1,12 +1,10 @@
 import { ObjectStoreError } from '@streambus/object-store';
 import { delay } from '@streambus/runtime';
+import { isFull } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
 import { SavedState } from '../src/saving/saved-state.ts';
 import { type StartOptions, startBackup, World } from './running-backup.ts';
 import { topicId } from './simulated-metadata.ts';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 const warning = 'stopping before the backup has confirmed the newest records';
 const mebibyte = 'x'.repeat(1024 * 1024);
@@ -49,7 +47,7 @@ it('fills its objects with the records of a single busy partition', async () => 
 });
 
 describe('a shutdown', () => {
-  if (isFull) {
+  if (isFull()) {
     it('saves a backlog of several segments', async () => {
       const world = new World();
       const { stop, warnings } = await startWithBurst(world, 67);

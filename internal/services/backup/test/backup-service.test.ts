@@ -2,6 +2,7 @@ import { batchBaseOffset, nextBatch } from '@streambus/kafka';
 import { applyCommand } from '@streambus/metadata';
 import { ObjectStoreError } from '@streambus/object-store';
 import { delay } from '@streambus/runtime';
+import { isFull } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
 import { parseSegmentKey, recentPrefix, segmentsPrefix } from '../src/format/keys.ts';
 import { listSegments } from '../src/format/listing.ts';
@@ -12,9 +13,6 @@ import { SavedState } from '../src/saving/saved-state.ts';
 import { keysIn, maxDelayMs, startBackup, World } from './running-backup.ts';
 import { SimulatedLog } from './simulated-cluster.ts';
 import { topicId } from './simulated-metadata.ts';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 const dayMs = 86_400_000;
 
@@ -70,7 +68,7 @@ it('a store that does not respond is reported, and does not hold up the end of t
   expect(logger.lines.at(-1)?.message).toBe('stopping before the backup has confirmed the newest records');
 });
 
-if (isFull) {
+if (isFull()) {
   it('a store that was away for a day gets everything, and meanwhile nothing counts as copied', async () => {
     let isAway = false;
     const world = new World();

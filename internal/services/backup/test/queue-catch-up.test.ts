@@ -12,6 +12,7 @@ import { createMemoryStore, type ObjectStore } from '@streambus/object-store';
 import { recordBatchFormat } from '@streambus/replication';
 import { silentLogger } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
+import { isFull } from '@streambus/runtime/seeds';
 import { createMemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { segmentBytes } from '../src/format/needed-segments.ts';
@@ -22,9 +23,6 @@ import { SavedState } from '../src/saving/saved-state.ts';
 import { saveEverything } from './save-everything.ts';
 import { SimulatedLog } from './simulated-cluster.ts';
 import { clusterId, metadataOf, topicId } from './simulated-metadata.ts';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 /** More than one object of recent records takes. */
 const recentBytes = 9 * 1024 * 1024;
@@ -60,7 +58,7 @@ async function restore(store: ObjectStore) {
 
 it.each([
   { name: 'recent objects', sizeBytes: recentBytes, epoch: 0, metadata: {} },
-  ...(isFull ? [{ name: 'segments', sizeBytes: segmentBytes, epoch: 0, metadata: {} }] : []),
+  ...(isFull() ? [{ name: 'segments', sizeBytes: segmentBytes, epoch: 0, metadata: {} }] : []),
   { name: 'a new leader', sizeBytes: recentBytes, epoch: 1, metadata: {} },
   { name: 'remote storage', sizeBytes: recentBytes, epoch: 0, metadata: { startOffset: 2 } },
 ])('keeps a moved job in every state of a backup that catches up: $name', async ({ sizeBytes, epoch, metadata }) => {

@@ -1,2 +1,2 @@
-process.env['RESTORE_HISTORIES'] ??= '250';
+process.env['TEST_FULL'] = 'true';
 await import('./random-transactions.test.ts');

@@ -1,12 +1,12 @@
 import { committedBatchOf, encodeEmptyBatch, stampBatch, transactionsTopicName } from '@streambus/kafka';
+import { seedRange } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { metadataOf } from './simulated-metadata.ts';
 import { coordinator, type Draw, type Entry, TransactionHistory } from './transaction-history.ts';
 import { startMs, WrittenBackup } from './written-backup.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['RESTORE_HISTORIES'] ?? 6) }, (_, index) => firstSeed + index);
+const seeds = seedRange(6, 250);
 const coordinatorId = '00000000-0000-4000-8000-000000000002';
 
 const gap = (): Uint8Array => encodeEmptyBatch({ firstOffset: 0, lastOffset: 0, partitionLeaderEpoch: 0 });

@@ -1,2 +1,2 @@
-process.env['REMOTE_SEEDS'] ??= '200';
+process.env['TEST_FULL'] = 'true';
 await import('./remote-simulation.test.ts');

@@ -1,8 +1,8 @@
+import { seedRange } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { SimulatedRemote } from './simulated-remote.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['REMOTE_SEEDS'] ?? 4) }, (_, index) => firstSeed + index);
+const seeds = seedRange(4, 200);
 
 it.each(seeds)('every leader serves the records that are only in the bucket (TEST_SEED=%i)', async (seed) => {
   const cluster = new SimulatedRemote(seed);

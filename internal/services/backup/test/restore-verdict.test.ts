@@ -7,14 +7,12 @@ import {
   stateFromContent,
 } from '@streambus/metadata';
 import { type ListOptions, type ListPage, ObjectStoreError } from '@streambus/object-store';
+import { isFull } from '@streambus/runtime/seeds';
 import { describe, expect, it, vi } from 'vitest';
 import { segmentBytes } from '../src/format/needed-segments.ts';
 import { restoredMetadata } from '../src/restoring/restored-metadata.ts';
 import { metadataOf, topicId } from './simulated-metadata.ts';
 import { batchesOf, startMs, WrittenBackup } from './written-backup.ts';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 function only<T>(values: Iterable<T>): T {
   const [first] = values;
@@ -180,7 +178,7 @@ describe('a damaged segment', () => {
     for (
       let position = 0;
       position < sizeOf(batches);
-      position += (position < sizeOf(batches.slice(0, 1)) ? 2 : 5) * (isFull ? 1 : 3)
+      position += (position < sizeOf(batches.slice(0, 1)) ? 2 : 5) * (isFull() ? 1 : 3)
     ) {
       await backup.flip(segment, position, position % 8);
       const [verification, report] = [await backup.verify(), await backup.restore()];
@@ -553,7 +551,7 @@ describe('the startup settings of the saved brokers', () => {
   });
 });
 
-if (isFull) {
+if (isFull()) {
   it('names a compacted partition while a full segment has replaced values whose successors are not saved', async () => {
     const { backup } = await backupWith(batchesOf('a', 'b', 'c'), { 'cleanup.policy': 'compact' });
     const large = encodeRecordBatch([{ value: new Uint8Array(segmentBytes) }], {

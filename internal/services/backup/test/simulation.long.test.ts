@@ -1,2 +1,2 @@
-process.env['BACKUP_SEEDS'] ??= '200';
+process.env['TEST_FULL'] = 'true';
 await import('./simulation.test.ts');

@@ -1,8 +1,8 @@
+import { seedRange } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { SimulatedCluster } from './simulated-cluster.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['BACKUP_SEEDS'] ?? 4) }, (_, index) => firstSeed + index);
+const seeds = seedRange(4, 200);
 
 it.each(seeds)('restores what the leaders had, whenever all brokers are lost (TEST_SEED=%i)', async (seed) => {
   const cluster = new SimulatedCluster(seed);

@@ -1,9 +1,7 @@
+import { isFull } from '@streambus/runtime/seeds';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { SimulatedCluster } from './simulated-cluster.ts';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 const spread = (partitionCount: number, replicationFactor: number) =>
   ({ kind: 'automatic', partitionCount, replicationFactor }) as const;
@@ -244,7 +242,7 @@ describe('whatever the cluster looks like', () => {
           expect(racksOf(replicas)).toBeGreaterThanOrEqual(racksOf(before.get(name) ?? []));
         expect(cluster.balance()).toEqual([]);
       }),
-      { numRuns: isFull ? 300 : 60 },
+      { numRuns: isFull() ? 300 : 60 },
     );
   });
 });

@@ -1,8 +1,8 @@
+import { seedRange } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
 import { batchOf, createWorld } from './world.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['DELAY_RUNS'] ?? 4) }, (_, index) => firstSeed + index);
+const seeds = seedRange(4, 50);
 const batches = 25;
 
 describe.each([

@@ -1,10 +1,10 @@
 import { encodeRecordBatch } from '@streambus/kafka';
+import { seedRange } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { batchOf, createWorld } from './world.ts';
 
 const minuteMs = 60_000;
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['DELAY_RUNS'] ?? 1) }, (_, index) => firstSeed + index);
+const seeds = seedRange(1, 50);
 
 it.each(seeds)(
   'only the first record with an id arrives within its time, whatever fails (TEST_SEED=%i)',

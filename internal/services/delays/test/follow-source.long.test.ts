@@ -1,5 +1,6 @@
 import { copyDelaysActions, delayedRecordActions } from '@streambus/broker-api';
 import { conditionsFromLevel, metadataFeature } from '@streambus/metadata';
+import { seedRange } from '@streambus/runtime/seeds';
 import { createManualClock } from '@streambus/runtime/testing';
 import type { TopicStateSource } from '@streambus/service';
 import { describe, expect, it } from 'vitest';
@@ -10,8 +11,7 @@ import { QueueClient } from '../src/mirroring/queue-client.ts';
 import { batchOf, createWorld } from './world.ts';
 
 const minuteMs = 60_000;
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['DELAY_RUNS'] ?? 1) }, (_, index) => firstSeed + index);
+const seeds = seedRange(1);
 const { signal } = new AbortController();
 
 /** A source and a standby with one topic. @param isOld - whether the source responds as version 0.2.0 does */

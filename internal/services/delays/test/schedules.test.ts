@@ -1,5 +1,6 @@
 import { resumeSendingMissed, scheduleActions, scheduleValue } from '@streambus/broker-api';
 import { decodeMessage, delaysTopicName, encodeMessage, encodeRecordBatch, errorCodes } from '@streambus/kafka';
+import { isFull, seedRange } from '@streambus/runtime/seeds';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { manageSchedulesApi } from '../src/manage-schedules.ts';
 import { QueueLog } from '../src/queue/queue-log.ts';
@@ -7,13 +8,9 @@ import { decodeStoredRecord, scheduleRecord } from '../src/records/stored-record
 import { findShortage } from '../src/schedules/capacity.ts';
 import { createWorld } from './world.ts';
 
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
-
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['DELAY_RUNS'] ?? 1) }, (_, index) => firstSeed + index);
+const seeds = seedRange(1, 50);
 const signal = new AbortController().signal;
 const encoder = new TextEncoder();
 
@@ -178,7 +175,7 @@ describe('a schedule', () => {
     await clock.until(world.close());
   });
 
-  if (isFull) {
+  if (isFull()) {
     it('sends all that was missed of a large record', async () => {
       const world = await createWorld(1);
       const { clock } = world;

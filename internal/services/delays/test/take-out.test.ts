@@ -1,10 +1,10 @@
 import { delayedRecordActions } from '@streambus/broker-api';
 import { decodeRecords, errorCodes } from '@streambus/kafka';
+import { seedRange } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
 import { batchOf, createWorld } from './world.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: 8 }, (_, index) => firstSeed + index);
+const seeds = seedRange(8);
 
 const signal = new AbortController().signal;
 const hourMs = 3_600_000;

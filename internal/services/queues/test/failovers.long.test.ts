@@ -1,10 +1,9 @@
 import { rethrowProgrammingError } from '@streambus/runtime';
+import { seedRange } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { accept, createWorld, gzip, type HeldJob, lockMs, reject, release, type World } from './world.ts';
 
-/** For a longer run: `QUEUE_RUNS=500`. */
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['QUEUE_RUNS'] ?? 2) }, (_, index) => firstSeed + index);
+const seeds = seedRange(2);
 
 /** What the clients know of a job. */
 interface Known {
@@ -171,5 +170,5 @@ it('a new leader has the jobs of the old one, and none is lost, resurrected or e
     if (world.partition.logStartOffset > (jobs[0]?.origin ?? 0)) runsWithMoves++;
     expect(world.logger.lines).toEqual([]);
   }
-  expect(runsWithMoves).toBeGreaterThan(seeds.length / 2);
+  if (seeds.length > 1) expect(runsWithMoves).toBeGreaterThan(seeds.length / 2);
 });

@@ -1,10 +1,9 @@
+import { firstSeed, isFull } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { adviseOnFilter, compileFilter, type Filterable, FilterError } from './index.ts';
 
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
-const scale = isFull ? 10 : 2;
+const scale = isFull() ? 10 : 2;
 
 function recordOf(json: string, key = 'k'): Filterable {
   const texts = [Buffer.from(key), Buffer.from(json)] as const;
@@ -135,8 +134,6 @@ describe('a search', () => {
     expect(finds("value.list[2] == null value.id == null value.padding startsWith '\"}]'", large)).toBe(true);
   });
 });
-
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
 
 describe.each([0, 1, 2].map((index) => firstSeed + index))('random searches (TEST_SEED=%i)', (seed) => {
   const random = createSeededRandom(seed);

@@ -1,9 +1,7 @@
 import { connect } from '@streambus/client';
+import { isFull } from '@streambus/runtime/seeds';
 import { startBroker } from 'streambus/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
@@ -31,7 +29,7 @@ it('runs delayed jobs when their time has come, counted from the advanced time',
   }
 });
 
-if (isFull) {
+if (isFull()) {
   it('resolves only when all jobs that became due are waiting', async () => {
     const { broker, cluster } = await start();
     const mails = cluster.queue('mails');

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { isFull } from '@streambus/runtime/seeds';
 import { assert, expect, it } from 'vitest';
 import {
   type Cluster,
@@ -13,9 +14,6 @@ import {
   topic,
 } from '../../src/index.ts';
 import { collect, collectWarnings, isExternal, unique, useRealCluster } from '../support/real-cluster.ts';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 const real = useRealCluster();
 
@@ -149,7 +147,7 @@ it('describes whatever was thrown, and drops the cause before the value', async 
   expect(letters.at(-1)?.record.value).toEqual(record.value);
 });
 
-if (isFull) {
+if (isFull()) {
   it('dismisses more dead letters than one receipt holds', async () => {
     const dead = await real.topic(2);
     const cluster = real.connect();

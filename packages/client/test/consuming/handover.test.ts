@@ -1,12 +1,10 @@
 import { apis, errorCodes } from '@streambus/kafka';
 import { defer, type LogFields, silentLogger } from '@streambus/runtime';
+import { isFull } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { type Cluster, NonRetryableError, RetryAfter, type RunOptions } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
 import { collectWarnings, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 const real = useRealCluster();
 const hourMs = 3_600_000;
@@ -86,7 +84,7 @@ it('repeats no finished part of a batch that was being bisected, and skips no ot
   expect([done, await drain(topic, { group }, 12)]).toEqual([upTo(6), upTo(12).slice(6)]);
 });
 
-if (isFull) {
+if (isFull()) {
   it('continues far beyond a stuck record, and hands over only that one', async () => {
     const [topic, group, cluster] = [await real.topic(), unique('g'), real.connect()];
     await cluster.sendAll(topic, [{ key: 'hot', value: '0' }, ...numbered(25_000).slice(1)]);

@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { firstSeed as seed, seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { build } from 'rolldown';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { useRealCluster } from '../support/real-cluster.ts';
 
-const moments = Number(process.env['TEST_SIGTERM_MOMENTS'] ?? 5);
-const seed = Number(process.env['TEST_SEED'] ?? 1);
+const moments = seedCount(5);
 const partitions = [0, 1, 2];
 /** For each partition. The handlers must keep up on average, or the last run has too much left. */
 const recordsPerMoment = 8;

@@ -1,3 +1,4 @@
+import { seedRange } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { nodePorts } from '../../src/connection/node-ports.ts';
@@ -5,8 +6,7 @@ import { type Cluster, type LiveTable, nullable, text, topic } from '../../src/i
 import { collectWarnings, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['TABLE_SEEDS'] ?? 2) }, (_, index) => firstSeed + index);
+const seeds = seedRange(2);
 
 /**
  * Several writers change a few keys, one at a time, while the topic grows. Each writer keeps the partition count that it

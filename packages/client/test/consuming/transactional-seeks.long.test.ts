@@ -1,13 +1,13 @@
 import { apis, errorCodes } from '@streambus/kafka';
 import { defer } from '@streambus/runtime';
+import { seedRange } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { NonRetryableError } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
 import { numbered, unique, useRealCluster } from '../support/real-cluster.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['SEEK_SEEDS'] ?? 20) }, (_, index) => firstSeed + index);
+const seeds = seedRange(20);
 
 const real = useRealCluster();
 

@@ -1,9 +1,9 @@
+import { seedRange } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { isFinished, type RecordRun, RecordRuns, type RecordStatus, recordStates, untouched } from './record-runs.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: 4 }, (_, index) => firstSeed + index);
+const seeds = seedRange(4);
 
 const statuses: readonly RecordStatus[] = [
   { ...untouched, deliveryCount: 1 },

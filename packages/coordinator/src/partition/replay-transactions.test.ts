@@ -1,3 +1,4 @@
+import { seedRange } from '@streambus/runtime/seeds';
 import { createSeededRandom, type SeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { CoreFixture } from '../../test/core-fixture.ts';
@@ -7,8 +8,7 @@ import { resolveGroupCoordinatorOptions } from '../api/options.ts';
 import type { Effect } from '../state/effects.ts';
 import { PartitionCore } from './partition-core.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: 2 }, (_, index) => firstSeed + index);
+const seeds = seedRange(2);
 
 type Batch = Omit<OffsetsLogBatch, 'sizeBytes'>;
 

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { isFull, seedCount } from '@streambus/runtime/seeds';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { asDecoded, messageArbitrary, withPlainBytes } from '../../test/message-arbitrary.ts';
@@ -19,11 +20,8 @@ import type { Decode } from './compile-decode.ts';
 import type { Encode } from './compile-encode.ts';
 import { requestLayout, responseLayout } from './messages.ts';
 
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
-
 /** Messages of each version and direction; the long tests try more. */
-const runs = Number(process.env['CODEC_RUNS'] ?? 1);
+const runs = seedCount(1, 15);
 
 const writer = new ChunkWriter();
 
@@ -63,7 +61,7 @@ function layoutsOf(name: string): Layout[] {
   if (api === undefined) return [];
   const { minVersion, maxVersion } = versionsOf(api);
   const versions = Array.from({ length: maxVersion - minVersion + 1 }, (_, index) => minVersion + index);
-  const tried = isFull ? versions : [...new Set([minVersion, maxVersion])];
+  const tried = isFull() ? versions : [...new Set([minVersion, maxVersion])];
   return tried.flatMap((version) => [requestLayout(api, version), responseLayout(api, version)]);
 }
 

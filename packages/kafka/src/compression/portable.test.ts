@@ -1,3 +1,4 @@
+import { isFull } from '@streambus/runtime/seeds';
 import fc from 'fast-check';
 import { compressFrameSync, decompressFrameSync } from 'lz4-napi';
 import { compressSync, uncompressSync } from 'snappy';
@@ -7,9 +8,6 @@ import { lz4DecompressedBytes } from './lz4-size.ts';
 import { compressLz4Frame, decompressLz4Frame } from './portable-lz4.ts';
 import { portableSnappy } from './portable-snappy.ts';
 import { blockDecompressedBytes } from './snappy-framing.ts';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 const maxBytes = 1_000_000;
 
@@ -44,7 +42,7 @@ describe.each(codecs)('$name in JavaScript', ({ compress, decompress, sizeOf, na
       expect(bytes.equals(nativeDecompress(Buffer.from(compress(bytes))))).toBe(true);
       expect(bytes.equals(decompress(nativeCompress(bytes)))).toBe(true);
     });
-    fc.assert(property, { numRuns: isFull ? 200 : 40 });
+    fc.assert(property, { numRuns: isFull() ? 200 : 40 });
   });
 
   it('compresses repetitions', () => {
@@ -66,7 +64,7 @@ describe.each(codecs)('$name in JavaScript', ({ compress, decompress, sizeOf, na
       }
       expect(nativeDecompress(damaged).equals(read)).toBe(true);
     });
-    fc.assert(property, { numRuns: isFull ? 1000 : 200 });
+    fc.assert(property, { numRuns: isFull() ? 1000 : 200 });
   });
 });
 

@@ -1,3 +1,4 @@
+import { firstSeed as seed } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { CheckedParts } from './checked-parts.ts';
@@ -36,8 +37,6 @@ it('remembers the longest parts', () => {
   );
   expect(remembered).toEqual(Array.from({ length: 64 }, (_, at) => at + 37));
 });
-
-const seed = Number(process.env['TEST_SEED'] ?? 1);
 
 it(`knows the same bytes as an array of flags (TEST_SEED=${seed})`, () => {
   const random = createSeededRandom(seed);

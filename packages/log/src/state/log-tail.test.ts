@@ -1,11 +1,11 @@
+import { isFull, firstSeed as seed } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { BlockPool } from '../resources/block-pool.ts';
 import { MemoryBudget } from '../resources/memory-budget.ts';
 import { LogTail } from './log-tail.ts';
 
-const seed = Number(process.env['TEST_SEED'] ?? 1);
-const steps = process.env['LOG_EXHAUSTIVE'] === '1' ? 500 : 200;
+const steps = isFull() ? 500 : 200;
 
 interface Frame {
   readonly bytes: Buffer;

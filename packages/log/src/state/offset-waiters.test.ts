@@ -1,8 +1,7 @@
+import { firstSeed as seed } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { OffsetWaiters } from './offset-waiters.ts';
-
-const seed = Number(process.env['TEST_SEED'] ?? 1);
 
 it(`resolves and rejects like a sorted array (TEST_SEED=${seed})`, async () => {
   const random = createSeededRandom(seed);

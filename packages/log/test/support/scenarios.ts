@@ -1,7 +1,7 @@
 // See ../traces/README.md.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { isFull } from '@streambus/runtime/seeds';
 import { afterAll, expect, it } from 'vitest';
-import { isExhaustive } from './extent.ts';
 import { Machine, type MachineOptions } from './machine.ts';
 import type { Survivors } from './stepped-disk.ts';
 import { traceText } from './trace-text.ts';
@@ -16,7 +16,7 @@ const allLosses: readonly Survivors[] = [
   { names: 'current', contents: 'synced' },
   { names: 'synced', contents: 'current' },
 ];
-const losses = isExhaustive ? allLosses : allLosses.slice(0, 1);
+const losses = isFull() ? allLosses : allLosses.slice(0, 1);
 
 async function play(scenario: Scenario, options: MachineOptions): Promise<Machine> {
   const machine = new Machine(options);
@@ -41,7 +41,7 @@ export function scenariosOf(name: string): (title: string, scenario: Scenario) =
       const text = `# ${title}\n${traceText(trace)}`;
       if (writesTraces) traces.set(title, text);
       expect(text, 'the trace has changed; see test/traces/README.md').toBe(traces.get(title));
-      if (!isExhaustive || isScripted) return;
+      if (!isFull() || isScripted) return;
       for (const code of ['DISK_IO', 'DISK_FULL'] as const) {
         for (let step = 0; step < steps; step++)
           await play(scenario, { losses: allLosses.slice(0, 2), fault: { step, code } });

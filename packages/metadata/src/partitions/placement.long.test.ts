@@ -1,2 +1,2 @@
-process.env['METADATA_PLACEMENT_RUNS'] ??= '100';
+process.env['TEST_FULL'] = 'true';
 await import('./placement.test.ts');

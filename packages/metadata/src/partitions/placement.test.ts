@@ -1,8 +1,9 @@
+import { seedCount } from '@streambus/runtime/seeds';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type PlacementBroker, placePartitions } from './placement.ts';
 
-const runs = Number(process.env['METADATA_PLACEMENT_RUNS'] ?? 20);
+const runs = seedCount(20, 100);
 
 function brokersOf(racks: readonly (string | undefined)[]): PlacementBroker[] {
   return racks.map((rack, index) => ({ brokerId: index + 1, rack, replicaCount: 0, preferredLeaderCount: 0 }));

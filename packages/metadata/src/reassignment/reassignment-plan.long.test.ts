@@ -1,2 +1,2 @@
-process.env['METADATA_PLAN_RUNS'] ??= '100';
+process.env['TEST_FULL'] = 'true';
 await import('./reassignment-plan.test.ts');

@@ -1,10 +1,11 @@
+import { seedCount } from '@streambus/runtime/seeds';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type PlacementBroker, placePartitions } from '../partitions/placement.ts';
 import { planReassignment } from './reassignment-plan.ts';
 import type { PartitionReplicas, ReassignmentBroker } from './replica-layout.ts';
 
-const runs = Number(process.env['METADATA_PLAN_RUNS'] ?? 15);
+const runs = seedCount(15, 100);
 
 function brokersOf(
   count: number,

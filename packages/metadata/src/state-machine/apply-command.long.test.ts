@@ -1,2 +1,2 @@
-process.env['METADATA_COMMAND_RUNS'] ??= '100';
+process.env['TEST_FULL'] = 'true';
 await import('./apply-command.test.ts');

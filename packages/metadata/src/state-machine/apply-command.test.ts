@@ -1,3 +1,4 @@
+import { seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -10,7 +11,7 @@ import { randomCommand } from '../testing/random-command.ts';
 import { applyCommand } from './apply-command.ts';
 import { checkState } from './check-state.ts';
 
-const runs = Number(process.env['METADATA_COMMAND_RUNS'] ?? 1);
+const runs = seedCount(1, 100);
 
 interface Step {
   readonly command: MetadataCommand;

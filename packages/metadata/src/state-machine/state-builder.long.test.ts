@@ -1,2 +1,2 @@
-process.env['METADATA_BUILDER_RUNS'] ??= '10';
+process.env['TEST_FULL'] = 'true';
 await import('./state-builder.test.ts');

@@ -1,3 +1,4 @@
+import { seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -11,7 +12,7 @@ import { findViolation } from './check-state.ts';
 import { createStateBuilder, type StateParts } from './state-builder.ts';
 import { createMetadataStateMachine } from './state-machine.ts';
 
-const runs = Number(process.env['METADATA_BUILDER_RUNS'] ?? 1);
+const runs = seedCount(1, 10);
 const seeds = fc.integer({ min: 0, max: 2 ** 32 });
 
 function randomState(seed: number, commands: number): MetadataState {

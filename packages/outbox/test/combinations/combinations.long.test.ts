@@ -2,8 +2,6 @@
  * Combinations of job features: the real client, relay and broker against a plain model, in virtual time. A seed draws how
  * each job is added, its options, the workers' options, and what happens between the adds.
  *
- * It runs JOB_COMBINATION_SEEDS seeds from TEST_SEED on, and then further ones for JOB_COMBINATION_MINUTES.
- *
  * Rules, whose names begin the violations:
  * - start: only a waiting job starts, within the limit of its key, and not beside another job with its id.
  * - order: no job overtakes an earlier one of its key, or one of a higher priority that may start.
@@ -12,15 +10,14 @@
  * - result: with `addId`, a caller gets only its own outcome; without, none that was there before its add.
  * - abort: the signal of a cancelled job is aborted within a second, and no other one is; `onCompleted` never gets it.
  */
+
+import { firstSeed, seedRange } from '@streambus/runtime/seeds';
 import { hasPostgres, type PostgresServer, startPostgres } from '@streambus-testing/harness';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { simulate } from './simulate.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
 const defaultSeeds = 40;
-const countFrom = (first: number, length: number): number[] => Array.from({ length }, (_, index) => first + index);
-const seeds = countFrom(firstSeed, Number(process.env['JOB_COMBINATION_SEEDS'] ?? defaultSeeds));
-const minutes = countFrom(1, Math.ceil(Number(process.env['JOB_COMBINATION_MINUTES'] ?? 0)));
+const seeds = seedRange(defaultSeeds);
 
 const expectedEvents = [
   ...['result after add', 'result after transaction', 'result after outbox', 'await by addId', 'no result'],
@@ -44,12 +41,6 @@ describe.skipIf(!hasPostgres())('combinations of job features (needs PostgreSQL)
   }
 
   it.each(seeds)('follow the model (TEST_SEED=%i)', check);
-
-  let nextSeed = firstSeed + seeds.length;
-  it.each(minutes)('follow the model with the seeds of minute %i', async () => {
-    for (const endMs = performance.now() + 60_000; performance.now() < endMs; ) await check(nextSeed++);
-    console.info(`${nextSeed - firstSeed} seeds have run`);
-  });
 
   it.runIf(seeds.length >= defaultSeeds)('have met each kind of event', () => {
     expect([...seen]).toEqual(expect.arrayContaining(expectedEvents));

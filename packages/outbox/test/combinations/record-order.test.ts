@@ -1,3 +1,4 @@
+import { seedRange } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { toRow } from '../../src/rows.ts';
@@ -5,9 +6,7 @@ import { sendBatch } from '../../src/send-batch.ts';
 import { pick } from './plan.ts';
 import { World } from './world.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const length = Number(process.env['JOB_COMBINATION_SEEDS'] ?? 3);
-const seeds = Array.from({ length }, (_, index) => firstSeed + index);
+const seeds = seedRange(3);
 
 it.each(seeds)('a key keeps its order through refusals, a full buffer and an outage (TEST_SEED=%i)', async (seed) => {
   const random = createSeededRandom(seed);

@@ -1,5 +1,6 @@
 import { getEventListeners } from 'node:events';
 import { logIndex, term } from '@streambus/raft';
+import { firstSeed } from '@streambus/runtime/seeds';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { changeEntry, type ScriptedNode, startFollower, startLeader } from '../../test/fixtures/scripted-node.ts';
@@ -185,7 +186,7 @@ describe('pending proposals', () => {
   });
 
   it('all end, and free their bytes and listeners once, in any order of events', async () => {
-    const seed = Number(process.env['TEST_SEED'] ?? 1);
+    const seed = firstSeed;
     const random = createSeededRandom(seed);
     const clock = createManualClock();
     const proposals = new PendingProposals(limits, clock);

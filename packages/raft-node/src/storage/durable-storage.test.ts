@@ -10,6 +10,7 @@ import {
   term,
 } from '@streambus/raft';
 import { silentLogger } from '@streambus/runtime';
+import { sized } from '@streambus/runtime/seeds';
 import {
   createManualClock,
   createMemoryDisk,
@@ -18,7 +19,6 @@ import {
   type SeededRandom,
 } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../test/effort.ts';
 import { openDurableStorage } from './open-durable-storage.ts';
 import type { ReplicaStorage } from './replica-storage.ts';
 

@@ -1,5 +1,6 @@
 import { createConfState, type Entry, EntryType, logIndex, nodeId, noLimit, type Storage, term } from '@streambus/raft';
 import { readWholeFile, silentLogger } from '@streambus/runtime';
+import { sized } from '@streambus/runtime/seeds';
 import {
   createManualClock,
   createMemoryDisk,
@@ -9,7 +10,6 @@ import {
   type MemoryDisk,
 } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../test/effort.ts';
 import { createMortalDisk } from '../testing/mortal-disk.ts';
 import { FileSnapshotStore } from './file-snapshot-store.ts';
 import { forceNewCluster } from './force-new-cluster.ts';

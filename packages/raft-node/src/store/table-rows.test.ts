@@ -1,6 +1,6 @@
+import { sized } from '@streambus/runtime/seeds';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { sized } from '../../test/effort.ts';
 import { TableRows } from './table-rows.ts';
 
 const key = fc.string({ unit: fc.constantFrom('\0', 'a', 'b', 'é', '😀', '\uffff'), maxLength: 3 });

@@ -1,78 +1,108 @@
+import { readFileSync } from 'node:fs';
 import * as codec from '@streambus/codec';
 import {
+  ConfChangeTransition,
   ConfChangeType,
   type ConfChangeV2,
   createMessage,
+  EntryType,
+  type MemberAddresses,
   type Message,
   MessageType,
   type SnapshotMetadata,
 } from '@streambus/raft';
+import { sized } from '@streambus/runtime/seeds';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { sized } from '../../test/effort.ts';
 import { decodeConfChangeV2, decodeMemberAddresses, encodeConfChangeV2, encodeMemberAddresses } from './membership.ts';
 import { decodeMessage, decodeSnapshotMetadata, encodeMessage, encodeSnapshotMetadata } from './messages.ts';
 import { WireError } from './protobuf.ts';
 
+const proto = readFileSync(new URL('proto/raft.proto', import.meta.resolve('@streambus/codec/package.json')), 'utf8');
 const count = fc.oneof(fc.nat(300), fc.maxSafeNat());
-const bytes = fc.uint8Array({ maxLength: 200, size: 'max' });
-const ids = fc.array(count, { maxLength: 3 });
 const addresses = fc.dictionary(count.map(String), fc.string({ unit: 'binary', minLength: 1 }), { maxKeys: 3 });
-const confState = fc.record({
-  voters: ids,
-  learners: ids,
-  votersOutgoing: ids,
-  learnersNext: ids,
-  autoLeave: fc.boolean(),
-  addresses,
-});
-const metadata = fc.record({ confState, index: count, term: count });
-const plain = {
-  type: fc.constantFrom(...Object.values(MessageType)),
-  to: count,
-  from: count,
-  term: count,
-  logTerm: count,
-  index: count,
-  entries: fc.array(fc.record({ type: fc.nat(2), term: count, index: count, data: bytes }), { maxLength: 3 }),
-  commit: count,
-  vote: count,
-  snapshot: fc.option(fc.record({ data: bytes, metadata }), { nil: undefined }),
-  reject: fc.boolean(),
-  rejectHint: count,
-  context: bytes,
+const scalars: Record<string, fc.Arbitrary<unknown>> = {
+  uint64: count,
+  bool: fc.boolean(),
+  bytes: fc.uint8Array({ maxLength: 200, size: 'max' }),
 };
-const responses = fc.array(fc.record({ ...plain, responses: fc.constant([]) }), { maxLength: 1 });
-const messages = fc.record({ ...plain, responses }) as fc.Arbitrary<unknown> as fc.Arbitrary<Message>;
-const single = fc.record({ type: fc.constantFrom(...Object.values(ConfChangeType)), nodeId: count });
-const change = fc.record({ transition: fc.nat(2), changes: fc.array(single), context: bytes });
+const enums: Record<string, Record<string, number>> = {
+  'Message.type': MessageType,
+  'Entry.type': EntryType,
+  'ConfChangeSingle.type': ConfChangeType,
+  'ConfChangeV2.transition': ConfChangeTransition,
+};
+
+/** Values with every field that raft.proto gives the message. */
+function valuesOf<Value>(message: string, isResponse = false): fc.Arbitrary<Value> {
+  const body = new RegExp(`message ${message} {([^}]*)}`).exec(proto)?.[1] ?? expect.fail(`no values for ${message}`);
+  const fieldValues = (label: string, type: string, name: string): fc.Arbitrary<unknown> => {
+    const members = enums[`${message}.${name}`];
+    if (members !== undefined) return fc.constantFrom(...Object.values(members));
+    if (type === 'MemberAddress') return addresses;
+    if (type === 'Message') return isResponse ? fc.constant([]) : fc.array(valuesOf(type, true), { maxLength: 1 });
+    const one = scalars[type] ?? valuesOf(type);
+    if (label === 'repeated') return fc.array(one, { maxLength: type === 'ConfChangeSingle' ? 10 : 3 });
+    return type === 'Snapshot' ? fc.option(one, { nil: undefined }) : one;
+  };
+  const fields = [...body.matchAll(/(\w+) (\w+) (\w+) =/g)].map(([, label = '', type = '', name = '']) => [
+    name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase()),
+    fieldValues(label, type, name),
+  ]);
+  return fc.record(Object.fromEntries(fields)) as fc.Arbitrary<Value>;
+}
+
+/** Fails when an encoder reads a field that the value lacks. */
+function guarded<Value>(value: Value): Value {
+  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
+  return new Proxy(value, {
+    get: (target, name) =>
+      name in target ? guarded(Reflect.get(target, name)) : expect.fail(`${String(name)} is not in raft.proto`),
+  });
+}
+
+/** A membership without addresses is decoded without that field. */
+function comparable(value: unknown): unknown {
+  return JSON.parse(JSON.stringify(value).replaceAll(',"addresses":{}', ''));
+}
 
 type Coding<Value> = readonly [encode: (value: Value) => Uint8Array, decode: (bytes: Uint8Array) => Value];
 
-function requireSame<Value>(values: fc.Arbitrary<unknown>, own: Coding<Value>, theirs: Coding<Value>): void {
+function requireSame<Value>(
+  values: fc.Arbitrary<Value>,
+  own: Coding<Value>,
+  theirs: Coding<Value>,
+  examples: [Value][] = [],
+): void {
   fc.assert(
-    fc.property(values as fc.Arbitrary<Value>, (value) => {
-      const encoded = theirs[0](value);
-      expect(Buffer.from(own[0](value)).toString('hex')).toBe(Buffer.from(encoded).toString('hex'));
+    fc.property(values, (value) => {
+      const encoded = theirs[0](guarded(value));
+      expect(Buffer.from(own[0](guarded(value))).toString('hex')).toBe(Buffer.from(encoded).toString('hex'));
       expect(own[1](Buffer.from(encoded))).toStrictEqual(theirs[1](encoded));
+      expect(comparable(own[1](encoded))).toEqual(comparable(value));
     }),
-    { numRuns: sized(25, 100) },
+    { numRuns: examples.length + sized(25, 100), examples },
   );
 }
 
-it('has the bytes and the values of @streambus/codec', () => {
-  requireSame(messages, [encodeMessage, decodeMessage], [codec.encodeMessage, codec.decodeMessage]);
-  requireSame<SnapshotMetadata>(
-    metadata,
+const messages = valuesOf<Message>('Message');
+
+it('has the bytes and the values of @streambus/codec, for every type and every field of raft.proto', () => {
+  const ofEachType = Object.values(MessageType).map((type): [Message] => [createMessage({ type })]);
+  requireSame(messages, [encodeMessage, decodeMessage], [codec.encodeMessage, codec.decodeMessage], ofEachType);
+  requireSame(
+    valuesOf<SnapshotMetadata>('SnapshotMetadata'),
     [encodeSnapshotMetadata, decodeSnapshotMetadata],
     [codec.encodeSnapshotMetadata, codec.decodeSnapshotMetadata],
   );
-  requireSame<ConfChangeV2>(
-    change,
+  requireSame(
+    valuesOf<ConfChangeV2>('ConfChangeV2'),
     [encodeConfChangeV2, decodeConfChangeV2],
     [codec.encodeConfChangeV2, codec.decodeConfChangeV2],
   );
-  requireSame(
+  // Addresses are a dictionary in memory, which has no place for a further field.
+  expect(proto).toMatch(/message MemberAddress {([^;}]*;){2}\s*}[^{]*message MemberAddresses {[^;}]*;\s*}/);
+  requireSame<MemberAddresses>(
     addresses,
     [encodeMemberAddresses, decodeMemberAddresses],
     [codec.encodeMemberAddresses, codec.decodeMemberAddresses],

@@ -1,11 +1,11 @@
+import { firstSeed, seedCount } from '@streambus/runtime/seeds';
 import { afterEach, expect, it, vi } from 'vitest';
 import { Admissions } from '../../src/enrollment/admissions.ts';
 import { Responder } from '../../src/enrollment/responder.ts';
 import { Introductions } from '../../src/peers/introductions.ts';
 import { runEnrollScenario } from './scenario.ts';
 
-const seeds = Number(process.env['RAFT_ENROLL_SEEDS'] ?? 100);
-const first = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = seedCount(100);
 const seedsPerTest = 10;
 
 async function runSeeds(from: number, end: number): Promise<number> {
@@ -16,8 +16,8 @@ async function runSeeds(from: number, end: number): Promise<number> {
 
 afterEach(() => void vi.restoreAllMocks());
 
-for (let from = first; from < first + seeds; from += seedsPerTest) {
-  const end = Math.min(from + seedsPerTest, first + seeds);
+for (let from = firstSeed; from < firstSeed + seeds; from += seedsPerTest) {
+  const end = Math.min(from + seedsPerTest, firstSeed + seeds);
   it(`seeds ${from} to ${end - 1}: there is one cluster, and wiped nodes become voters again`, async () => {
     expect(await runSeeds(from, end)).toBeGreaterThan(0);
   });

@@ -1,5 +1,6 @@
 import { createRaftChannels, createRaftNode, type RaftNode, type RaftNodeOptions } from '@streambus/raft-node';
 import { type Clock, delay } from '@streambus/runtime';
+import { firstSeed } from '@streambus/runtime/seeds';
 import {
   createManualClock,
   createMemoryDisk,
@@ -25,7 +26,7 @@ export class SlowCluster implements AsyncDisposable {
   /** When leaders were elected after the start. */
   readonly electionsMs: number[] = [];
   faults: Faults = {};
-  readonly #random = createSeededRandom(Number(process.env['TEST_SEED'] ?? 1));
+  readonly #random = createSeededRandom(firstSeed);
   readonly #nodes = new Map<number, RaftNode>();
   readonly #receivers = new Map<string, (from: number, message: never) => void>();
 

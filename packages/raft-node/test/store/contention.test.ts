@@ -1,7 +1,7 @@
 import { defineTable } from '@streambus/raft-node';
 import { startTestStores, type TestStoreCluster } from '@streambus/raft-node/testing';
+import { sized } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
-import { sized } from '../effort.ts';
 
 const counters = defineTable<{ count: number; by: number }>({ name: 'counters' });
 

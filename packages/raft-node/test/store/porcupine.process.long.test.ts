@@ -1,3 +1,4 @@
+import { firstSeed as seed, seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { Namespaces, noNamespaces } from '@streambus-testing/namespaces';
 import { hasProgram, makeTemporaryDirectory } from '@streambus-testing/processes';
@@ -7,9 +8,8 @@ import { outages, replacements, wipes } from './processes/faults.ts';
 import { checkWithPorcupine } from './processes/porcupine.ts';
 import { StoreProcesses } from './processes/store-processes.ts';
 
-const seed = Number(process.env['TEST_SEED'] ?? 1);
 /** How often each fault is injected. */
-const rounds = Number(process.env['RAFT_NODE_ROUNDS'] ?? 1);
+const rounds = seedCount(1);
 const noGo = hasProgram('go') ? undefined : 'go is not installed';
 const skipped = (reason: string | undefined): string => (reason === undefined ? '' : ` (skipped: ${reason})`);
 

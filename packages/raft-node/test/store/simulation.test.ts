@@ -1,14 +1,14 @@
+import { firstSeed, seedCount } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import type { Tally } from '../simulation/scenario.ts';
 import { plantedBugs } from './planted-bugs.ts';
 import { runStoreScenario } from './scenario.ts';
 
-const seeds = Number(process.env['RAFT_NODE_SEEDS'] ?? 2);
-const first = Number(process.env['TEST_SEED'] ?? 1);
+const seeds = seedCount(2, 500);
 const seedsPerTest = 50;
 
-for (let from = first; from < first + seeds; from += seedsPerTest) {
-  const end = Math.min(from + seedsPerTest, first + seeds);
+for (let from = firstSeed; from < firstSeed + seeds; from += seedsPerTest) {
+  const end = Math.min(from + seedsPerTest, firstSeed + seeds);
   it(`seeds ${from} to ${end - 1}: transactions are strictly serializable, and replicas are identical`, async () => {
     const tally: Tally = {};
     for (let seed = from; seed < end; seed++) await runStoreScenario(seed, tally);
@@ -25,7 +25,7 @@ for (let from = first; from < first + seeds; from += seedsPerTest) {
 
 it.each(Object.entries(plantedBugs))('finds a conflict check that %s', async (_, bug) => {
   const search = async (): Promise<void> => {
-    for (let seed = first; seed < first + 20; seed++) await runStoreScenario(seed, {}, { bug });
+    for (let seed = firstSeed; seed < firstSeed + 20; seed++) await runStoreScenario(seed, {}, { bug });
   };
   await expect(search()).rejects.toThrow('not serializable');
 });

@@ -1,10 +1,9 @@
-import { env } from 'node:process';
+import { firstSeed } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { logIndex } from '../types/identifiers.ts';
 import { SendWindow } from './send-window.ts';
 
-const testSeed = Number(env['TEST_SEED'] ?? 1);
 const limits = { maxInflightMessages: 4, maxInflightBytes: 100 };
 
 describe('a send window', () => {
@@ -21,8 +20,8 @@ describe('a send window', () => {
     expect(() => window.recordSent(logIndex(2), 1)).toThrow('in the order of the log');
   });
 
-  it(`behaves like a plain array, with seed ${testSeed}`, () => {
-    const random = createSeededRandom(testSeed);
+  it(`behaves like a plain array, with seed ${firstSeed}`, () => {
+    const random = createSeededRandom(firstSeed);
     const window = new SendWindow(limits);
     let model: { index: number; bytes: number }[] = [];
     let last = 0;

@@ -1,4 +1,4 @@
-import { env } from 'node:process';
+import { firstSeed } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { emptyConfState } from '../types/conf-state.ts';
@@ -8,8 +8,6 @@ import type { Snapshot } from '../types/snapshot.ts';
 import { ApplyFeed } from './apply-feed.ts';
 import { LogWindow } from './log-window.ts';
 import { MemoryStorage } from './memory-storage.ts';
-
-const testSeed = Number(env['TEST_SEED'] ?? 1);
 
 function entriesFrom(first: number, terms: readonly number[]): Entry[] {
   const data = new Uint8Array(10);
@@ -160,7 +158,7 @@ describe('a log window', () => {
     expect(indexesOf(log.page(at(1), at(3), noLimit))).toEqual([1]);
   });
 
-  it.each([0, 1, 2, 3, 4].map((run) => 5 * testSeed + run))('behaves like a plain array, with seed %i', (seed) => {
+  it.each([0, 1, 2, 3, 4].map((run) => 5 * firstSeed + run))('behaves like a plain array, with seed %i', (seed) => {
     const random = createSeededRandom(seed);
     const between = (low: number, high: number): number => low + random.below(high - low + 1);
     const storage = new MemoryStorage();

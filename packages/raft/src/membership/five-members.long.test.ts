@@ -1,3 +1,3 @@
-process.env['RAFT_MEMBERS'] = '5';
+process.env['TEST_FULL'] = 'true';
 await import('./membership.test.ts');
 await import('./quorums.test.ts');

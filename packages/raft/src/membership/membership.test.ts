@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { sized } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
 import { type ConfChangeSingle, ConfChangeTransition, ConfChangeType } from '../types/conf-change.ts';
 import { type ConfState, createConfState, emptyConfState } from '../types/conf-state.ts';
@@ -22,7 +23,7 @@ const enter = (...changes: ConfChangeSingle[]): MembershipStep => ({ kind: 'ente
 const simple = (single: ConfChangeSingle): MembershipStep => ({ kind: 'simple', changes: [single] });
 
 /** The long test has five. */
-const size = Number(process.env['RAFT_MEMBERS'] ?? 4);
+const size = sized(4, 5);
 const nodes = ids(1, 2, 3, 4, 5).slice(0, size);
 const singles = nodes.flatMap((id) =>
   [addNode, addLearnerNode, removeNode, updateNode].map((type) => change(type, id)),

@@ -1,9 +1,10 @@
+import { sized } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
 import { logIndex, type NodeId, nodeId, noLimit } from '../types/identifiers.ts';
 import { isQuorum, outcomeOf, quorumIndex, type Voters } from './quorums.ts';
 
 /** The long test has five. */
-const size = Number(process.env['RAFT_MEMBERS'] ?? 4);
+const size = sized(4, 5);
 
 /** Every pair of sets of up to `size` voters, in every overlap. Ids are interchangeable, so only sizes matter. */
 function* allVoterSets(): Generator<Voters & { readonly nodes: number }> {

@@ -1,3 +1,4 @@
+import { firstSeed } from '@streambus/runtime/seeds';
 import { createManualClock, createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { Acknowledgements } from './acknowledgements.ts';
@@ -46,7 +47,7 @@ describe('waits for the high watermark', () => {
 });
 
 it('waits end as in a sorted array, and share a timer that ends with the last of them', async () => {
-  const seed = Number(process.env['TEST_SEED'] ?? 1);
+  const seed = firstSeed;
   const random = createSeededRandom(seed);
   const { clock, acknowledgements, results, wait } = setUp();
   let model: { name: string; endOffset: number; deadlineMs: number }[] = [];

@@ -1,2 +1,2 @@
-process.env['TRANSACTION_MODEL_RUNS'] ??= '200';
+process.env['TEST_FULL'] = 'true';
 await import('./transaction-model.test.ts');

@@ -1,6 +1,7 @@
 import { encodeRecordBatch, encodeTransactionMarker, stampBatch } from '@streambus/kafka';
 import { type Log, openLog } from '@streambus/log';
 import { silentLogger } from '@streambus/runtime';
+import { seedCount } from '@streambus/runtime/seeds';
 import { createManualClock, createMemoryDisk } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -245,7 +246,7 @@ describe('the transactions of a partition', () => {
   it('are what the whole log says, after any row of truncations, restarts and snapshots', async () => {
     const step = fc.tuple(fc.nat(weighted.length - 1), fc.nat(1000));
     const histories = fc.array(step, { maxLength: 80, size: 'max' });
-    const numRuns = Number(process.env['TRANSACTION_MODEL_RUNS'] ?? 20);
+    const numRuns = seedCount(20, 200);
     await fc.assert(fc.asyncProperty(histories, play), { numRuns });
   });
 });

@@ -1,3 +1,4 @@
+import { seedCount } from '@streambus/runtime/seeds';
 import avsc from 'avsc';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -6,7 +7,7 @@ import { AvroSchema, formatRecord, parseRecord, SchemaError } from '../../src/in
 import { samplesOf, schemaPairs, type Written } from './random-schemas.ts';
 
 /** More in the long test beside this one. */
-const runs = Number(process.env['AVRO_SCHEMA_PAIRS'] ?? 100);
+const runs = seedCount(100, 6000);
 
 const parse = (written: Written): AvroSchema => new AvroSchema(JSON.stringify(written));
 /** avsc writes the records, so that both directions are checked by another library. */

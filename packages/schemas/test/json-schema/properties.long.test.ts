@@ -1,3 +1,3 @@
-process.env['JSON_SCHEMA_PAIRS'] ??= '4000';
+process.env['TEST_FULL'] = 'true';
 
 await import('./properties.test.ts');

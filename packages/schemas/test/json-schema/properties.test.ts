@@ -1,3 +1,4 @@
+import { seedCount } from '@streambus/runtime/seeds';
 import { Ajv } from 'ajv';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -5,7 +6,7 @@ import { JsonSchema, SchemaError } from '../../src/index.ts';
 import { schemaPairs, values, type Written } from './random-schemas.ts';
 
 /** More in the long test beside this one. */
-const runs = Number(process.env['JSON_SCHEMA_PAIRS'] ?? 60);
+const runs = seedCount(60, 4000);
 
 const ajv = new Ajv({ strict: false, allErrors: false });
 const parse = (written: Written): JsonSchema => new JsonSchema(JSON.stringify(written));

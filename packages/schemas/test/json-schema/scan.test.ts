@@ -1,3 +1,4 @@
+import { isFull } from '@streambus/runtime/seeds';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { JsonSchema, SchemaError } from '../../src/index.ts';
@@ -5,9 +6,6 @@ import { parseJsonSchema } from '../../src/json-schema/parse.ts';
 import { passesScan } from '../../src/json-schema/scan.ts';
 import { planOf } from '../../src/json-schema/scan-plan.ts';
 import { schemaPairs, values } from './random-schemas.ts';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 function problemOf(check: () => unknown): string | undefined {
   try {
@@ -57,7 +55,7 @@ it('agrees with decoding when one byte is changed, added or removed', () => {
   const schema = new JsonSchema(JSON.stringify(order));
   const bytes = [...Buffer.from('"\\,:[]{}019-+.eEu t\n\0'), 0x80, 0xc3];
   for (const record of records.map((text) => Buffer.from(text)))
-    for (let at = 0; at <= record.length; at += isFull ? 1 : 5)
+    for (let at = 0; at <= record.length; at += isFull() ? 1 : 5)
       for (const added of [[], ...bytes.map((byte) => [byte])])
         for (const removed of [0, 1])
           expectAgreement(schema, Buffer.from([...record].toSpliced(at, removed, ...added)));
@@ -86,7 +84,7 @@ it('agrees with decoding for random schemas', () => {
         expectAgreement(nested as JsonSchema, Buffer.from(JSON.stringify([value])));
       }
     }),
-    { numRuns: isFull ? 100 : 30 },
+    { numRuns: isFull() ? 100 : 30 },
   );
 });
 

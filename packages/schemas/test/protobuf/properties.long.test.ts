@@ -1,3 +1,3 @@
-process.env['PROTOBUF_SCHEMA_PAIRS'] ??= '6000';
+process.env['TEST_FULL'] = 'true';
 
 await import('./properties.test.ts');

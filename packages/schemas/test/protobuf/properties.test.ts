@@ -1,3 +1,4 @@
+import { seedCount } from '@streambus/runtime/seeds';
 import fc from 'fast-check';
 import protobuf from 'protobufjs';
 import { describe, expect, it } from 'vitest';
@@ -5,7 +6,7 @@ import { ProtobufSchema } from '../../src/index.ts';
 import { filePairs, type RandomField, sampleOf, textOf } from './random-files.ts';
 
 /** More in the long test beside this one. */
-const runs = Number(process.env['PROTOBUF_SCHEMA_PAIRS'] ?? 80);
+const runs = seedCount(80, 6000);
 
 /** Changes of which a record shows that it cannot be read. Others are refused by a rule, such as that messages stay. */
 const visible = new Set(['FIELD_KIND_CHANGED', 'FIELD_SCALAR_KIND_CHANGED']);

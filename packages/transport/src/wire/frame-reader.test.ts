@@ -1,3 +1,4 @@
+import { sized } from '@streambus/runtime/seeds';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import {
@@ -13,7 +14,6 @@ import {
   nextChunk,
   plain,
 } from '../../test/support/frame-bytes.ts';
-import { sized } from '../../test/support/size.ts';
 import { frameKind, maxChunkBytes } from './frame.ts';
 import { FrameReader, type FrameReaderOptions } from './frame-reader.ts';
 import { ProtocolViolation } from './protocol-violation.ts';

@@ -1,2 +1,2 @@
-process.env['TEST_CODECS'] = 'all';
+process.env['TEST_FULL'] = 'true';
 await import('./round-trip.test.ts');

@@ -1,3 +1,4 @@
+import { isFull } from '@streambus/runtime/seeds';
 import { ignoreKafkajsTimerWarning } from '@streambus-testing/harness';
 import { startBroker, type TestBroker } from 'streambus/testing';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -16,9 +17,8 @@ import {
 
 beforeAll(ignoreKafkajsTimerWarning);
 
-const isLong = process.env['TEST_CODECS'] === 'all';
-const recordCount = isLong ? 4000 : 400;
-const testedCodecs = codecs.filter((codec) => isLong || codec === 'gzip');
+const recordCount = isFull() ? 4000 : 400;
+const testedCodecs = codecs.filter((codec) => isFull() || codec === 'gzip');
 const clients: readonly Client[] = [kafkajsClient, platformaticClient, ...(hasKcat ? [kcatClient] : [])];
 
 let broker: TestBroker;

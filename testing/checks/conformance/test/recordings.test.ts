@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isFull } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
 import { missingSubject, readExpectations, recordingName } from '../src/interactions/expectations.ts';
 import { parseRecording } from '../src/interactions/recording.ts';
@@ -10,7 +11,7 @@ const files = recordingsIn([join(import.meta.dirname, '../recordings/kafka')]);
 const expectations = readExpectations();
 const served = files.filter((file) => missingSubject(expectations, file) === undefined);
 /** The long tests replay all of them. */
-const replayed = served.filter((_, index) => process.env['TEST_RECORDINGS'] === 'all' || index % 12 === 0);
+const replayed = served.filter((_, index) => isFull() || index % 12 === 0);
 
 describe('responses are those of Apache Kafka 4.4', () => {
   it.concurrent.each(replayed.map((file) => ({ file, name: recordingName(file) })))('$name', async ({ file }) => {

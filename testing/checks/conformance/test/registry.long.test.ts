@@ -1,2 +1,2 @@
-process.env['TEST_RECORDINGS'] = 'all';
+process.env['TEST_FULL'] = 'true';
 await import('./registry.test.ts');

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { createMemorySchemaLog, Registry } from '@streambus/registry';
 import { silentLogger } from '@streambus/runtime';
 import { nodeClock, nodeRandom } from '@streambus/runtime/node';
+import { isFull } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
 import { playStory } from '../src/registry/play-story.ts';
 import { parseStory } from '../src/registry/story.ts';
@@ -17,7 +18,7 @@ const deviations: Readonly<Record<string, readonly object[]>> = {
 
 /** The long tests replay all recordings of a group. */
 const filesOf = (group: string): string[] =>
-  readdirSync(join(directory, group)).filter((_, index) => process.env['TEST_RECORDINGS'] === 'all' || index === 0);
+  readdirSync(join(directory, group)).filter((_, index) => isFull() || index === 0);
 
 describe.each(['api', 'avro', 'json', 'protobuf'])('the registry responds as recorded: %s', (group) => {
   it.each(filesOf(group))('%s', async (file) => {

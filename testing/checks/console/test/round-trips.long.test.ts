@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { seedRange } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import type { Browser } from 'playwright-core';
@@ -7,8 +8,7 @@ import { findChromium, type OpenedPage, openPage, startBrowser } from '../src/br
 import { type Installation, install } from '../src/round-trips/installation.ts';
 import { trips } from '../src/round-trips/trips.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['ROUND_TRIP_SEEDS'] ?? 1) }, (_, index) => firstSeed + index);
+const seeds = seedRange(1);
 
 const parts = new AsyncDisposableStack();
 let directory: string;

@@ -1,7 +1,6 @@
+import { firstSeed as seed } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
 import { fuzz } from '../src/fuzz.ts';
-
-const seed = Number(process.env['TEST_SEED'] ?? 1);
 
 /** The long one is `pnpm fuzz`. */
 describe(`a broker that is treated badly (TEST_SEED=${seed})`, () => {

@@ -1,8 +1,7 @@
+import { firstSeed } from '@streambus/runtime/seeds';
 import { makeTemporaryDirectory, startBrokerProcess } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { RegistryFuzzer } from '../src/schemas/fuzz-registry.ts';
-
-const first = Number(process.env['TEST_SEED'] ?? 1);
 
 it('a broker gives the verdicts of the library on generated schemas and records', async () => {
   await using directory = await makeTemporaryDirectory();
@@ -14,6 +13,6 @@ it('a broker gives the verdicts of the library on generated schemas and records'
       (outcome) => ![...fuzzer.counts.keys()].some((counted) => counted.includes(outcome)),
     );
   for (let run = 0; run < 8 || (run < 100 && missing().length > 0); run++)
-    expect(await fuzzer.run(first + run), `TEST_SEED=${first + run}`).toEqual([]);
-  expect(missing(), `TEST_SEED=${first}`).toEqual([]);
+    expect(await fuzzer.run(firstSeed + run), `TEST_SEED=${firstSeed + run}`).toEqual([]);
+  expect(missing(), `TEST_SEED=${firstSeed}`).toEqual([]);
 });

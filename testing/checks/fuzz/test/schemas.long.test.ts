@@ -1,11 +1,10 @@
+import { firstSeed } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { emptyReport, fuzzSchemas } from '../src/schemas/fuzz-schemas.ts';
 
-const first = Number(process.env['TEST_SEED'] ?? 1);
-
-it(`only a SchemaError stops the work on generated schemas and records (TEST_SEED=${first})`, () => {
+it(`only a SchemaError stops the work on generated schemas and records (TEST_SEED=${firstSeed})`, () => {
   const report = emptyReport();
-  for (let seed = first; seed < first + 200; seed++) fuzzSchemas(seed, report);
+  for (let seed = firstSeed; seed < firstSeed + 200; seed++) fuzzSchemas(seed, report);
   expect(report.problems).toEqual([]);
   for (const type of ['AVRO', 'JSON', 'PROTOBUF'])
     for (const outcome of ['compare done', 'validate done', 'validate rejected'])

@@ -1,7 +1,6 @@
+import { firstSeed as seed } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
 import { fuzzTransport } from '../src/transport/fuzz-transport.ts';
-
-const seed = Number(process.env['TEST_SEED'] ?? 1);
 
 /** The long one is `pnpm fuzz transport`. */
 describe(`a transport that is treated badly (TEST_SEED=${seed})`, () => {

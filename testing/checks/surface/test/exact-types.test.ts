@@ -1,16 +1,14 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isFull } from '@streambus/runtime/seeds';
 import { makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { root } from '../src/root.ts';
 import { findReceivedAny } from '../src/types/find-any.ts';
 
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
-
 const client = join(root, 'packages/client/src/index.ts');
 
-if (isFull) {
+if (isFull()) {
   it('with the type option exact, the client returns no any, and passes none to a callback', async () => {
     await using directory = await makeTemporaryDirectory();
     const [program, from] = [join(directory.path, 'exact.mts'), JSON.stringify(client)];

@@ -1,2 +1,2 @@
-process.env['OFFSETS_LOG_SEEDS'] ??= '10';
+process.env['TEST_FULL'] = 'true';
 await import('./offsets-log.test.ts');

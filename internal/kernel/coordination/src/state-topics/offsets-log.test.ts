@@ -3,13 +3,13 @@ import { createCompression, encodeRecordBatch, offsetsTopicName } from '@streamb
 import { emptyState } from '@streambus/metadata';
 import { openPartition, type Partition, type PartitionSettings } from '@streambus/replication';
 import { replaceFile, silentLogger } from '@streambus/runtime';
+import { seedRange } from '@streambus/runtime/seeds';
 import { createManualClock, createMemoryDisk, createSeededRandom, type ManualClock } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { createOffsetsLog } from './offsets-log.ts';
 import { type BeforeLoad, openGroupRewind } from './rewind-groups.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['OFFSETS_LOG_SEEDS'] ?? 1) }, (_, index) => firstSeed + index);
+const seeds = seedRange(1, 10);
 
 const settings: PartitionSettings = {
   log: {},

@@ -1,2 +1,2 @@
-process.env['PARTITION_CRASH_SEEDS'] ??= '40';
+process.env['TEST_FULL'] = 'true';
 await import('./partition-crashes.test.ts');

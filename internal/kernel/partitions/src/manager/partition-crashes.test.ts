@@ -9,6 +9,7 @@ import {
   metadataFeature,
 } from '@streambus/metadata';
 import { Closers, type Disk } from '@streambus/runtime';
+import { seedRange } from '@streambus/runtime/seeds';
 import {
   createManualClock,
   createMemoryDisk,
@@ -26,11 +27,7 @@ import { openPartitionJournal } from '../disk/partition-journal.ts';
 import { ReadAheadDisk } from '../disk/read-ahead.ts';
 import { PartitionManager } from './partition-manager.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from(
-  { length: Number(process.env['PARTITION_CRASH_SEEDS'] ?? 3) },
-  (_, index) => firstSeed + index,
-);
+const seeds = seedRange(3, 40);
 
 const topicsDirectory = '/data/topics';
 const settings = testSettings();

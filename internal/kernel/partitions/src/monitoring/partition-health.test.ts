@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
 import { createMetadataStateMachine, type MetadataState, minInsyncReplicas } from '@streambus/metadata';
 import { randomCommand } from '@streambus/metadata/testing';
+import { firstSeed } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { PartitionHealth, type PartitionHealthCounts } from './partition-health.ts';
-
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
 
 /** The same, by looking at every partition. */
 function lookedAt(state: MetadataState): PartitionHealthCounts {

@@ -1,12 +1,10 @@
 import { createCompression, encodeRecordBatch } from '@streambus/kafka';
 import { createLogResources } from '@streambus/log';
 import { type Disk, DiskError, silentLogger } from '@streambus/runtime';
+import { isFull } from '@streambus/runtime/seeds';
 import { createManualClock, createMemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { RestoredLog } from './restored-log.ts';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 const mebibyte = 1024 * 1024;
 
@@ -52,13 +50,13 @@ it('takes saved segments that are larger than what a log lets wait', async () =>
   expect(await restore(batches, 40)).toBe(40);
 });
 
-if (isFull) {
+if (isFull()) {
   it('takes a batch above the default frame limit of a log', async () => {
     expect(await restore([batchAt(0, 65 * mebibyte)], 1)).toBe(1);
   });
 }
 
-if (isFull) {
+if (isFull()) {
   it('fills compacted offsets after a batch that is larger than the queue of a log', async () => {
     expect(await restore([batchAt(0, 33 * mebibyte), batchAt(5, 1)], 10)).toBe(10);
   });

@@ -1,13 +1,13 @@
 /** The rules that hold for every lease and every delay, with the real client and share handlers, in virtual time. */
 import { errorCodes } from '@streambus/kafka';
 import { delay } from '@streambus/runtime';
+import { firstSeed, seedRange } from '@streambus/runtime/seeds';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { createWorld, lockMs, type World } from '../world.ts';
 import { Brokers } from './brokers.ts';
 import { type Way, WorkerProcess, ways } from './worker-process.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['WORKER_FAULT_SEEDS'] ?? 60) }, (_, index) => firstSeed + index);
+const seeds = seedRange(60);
 
 beforeAll(() => void vi.spyOn(process, 'emitWarning').mockImplementation(() => {}));
 

@@ -1,12 +1,12 @@
 import { batchProducerId, decodeRecords, errorCodes } from '@streambus/kafka';
+import { seedRange } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it } from 'vitest';
 import { ClientError } from '../../support/errors/client-error.ts';
 import type { Batch } from './batch.ts';
 import { type BatchResult, type ProduceAction, ProducerCore } from './producer-core.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: 20 }, (_, index) => firstSeed + index);
+const seeds = seedRange(20);
 
 const limits = { maxBatchBytes: 500, maxBufferedBytes: 1_000_000, timeoutMs: 5000 };
 const lost = new ClientError('CLIENT_UNREACHABLE', 'lost', { outcome: 'unknown', retriable: true });

@@ -1,11 +1,9 @@
+import { isFull } from '@streambus/runtime/seeds';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { finishSteps } from '../../../test/finish-steps.ts';
 import type { Assignment, AssignmentMember, PartitionsByTopic, Assignor as SteppedAssignor } from './assignor.ts';
 import { consumerAssignors, shareAssignor as steppedShareAssignor } from './assignors.ts';
-
-/** Set by the long test of the same name. */
-const isFull = process.env['TEST_FULL'] === 'true';
 
 type Assignor = (...input: Parameters<SteppedAssignor>) => Assignment;
 
@@ -105,7 +103,7 @@ function expectNoMove(assignor: Assignor, { topics, after }: Case, assignment: A
   expect(assignor(reversed, topics)).toEqual(assignment);
 }
 
-const runs = { numRuns: isFull ? 150 : 50 };
+const runs = { numRuns: isFull() ? 150 : 50 };
 
 describe('uniform', () => {
   it('spreads equal subscriptions evenly with as few moves as possible', () => {

@@ -1,11 +1,12 @@
 import { rm } from 'node:fs/promises';
+import { firstSeed } from '@streambus/runtime/seeds';
 import { noNamespaces } from '@streambus-testing/namespaces';
 import { expect } from 'vitest';
 import { describeReport } from '../../src/cli/describe-report.ts';
 import { type ChaosOptions, type ChaosReport, runChaos } from '../../src/run/run-chaos.ts';
 
 /** Determines the faults and the load. The processes are real, so it does not determine the whole run. */
-export const seed = Number(process.env['TEST_SEED'] ?? 1);
+export const seed = firstSeed;
 
 export function durationMsOf(defaultSeconds: number): number {
   return Number(process.env['TEST_CHAOS_SECONDS'] ?? defaultSeconds) * 1000;

@@ -1,6 +1,5 @@
 /**
  * Results, progress, keys, priorities and holds under faults, with the real client and share handlers, in virtual time.
- * At full size: JOB_FEATURE_SEEDS=2000
  *
  * Invariants, whose numbers begin the violations:
  * 1. No lease in the log exceeds the limit of its key, or starts during a hold.
@@ -14,12 +13,12 @@
  * 9. Completed jobs cause no refusal, and unused features change no byte of the log.
  */
 import { jobFeaturesFromLevel } from '@streambus/metadata';
+import { seedRange } from '@streambus/runtime/seeds';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { bugs } from './planted-bugs.ts';
 import { simulate } from './simulate.ts';
 
-const firstSeed = Number(process.env['TEST_SEED'] ?? 1);
-const seeds = Array.from({ length: Number(process.env['JOB_FEATURE_SEEDS'] ?? 60) }, (_, index) => firstSeed + index);
+const seeds = seedRange(60);
 
 beforeAll(() => void vi.spyOn(process, 'emitWarning').mockImplementation(() => {}));
 

@@ -1,2 +1,0 @@
-process.env['TEST_FULL'] = 'true';
-await import('./schedules.test.ts');
