@@ -5,7 +5,6 @@ import {
   checkResult,
   inputError,
   is,
-  Listeners,
   type Logger,
   omitNulls,
   reportIfProgrammingError,
@@ -15,18 +14,16 @@ import {
   type TlsPeer,
   toError,
 } from '@streambus/runtime';
-import type { AnyChannel, Channel } from './api/channel.ts';
-import { findOriginal } from './api/channel-origin.ts';
+import type { AnyChannel } from './api/channel.ts';
 import { listedNames } from './api/channel-places.ts';
-import { checkChunks, checkListener, checkNodeId, notify, unknownChannel } from './api/check-calls.ts';
+import { checkNodeId } from './api/check-calls.ts';
 import { type ResolvedDependencies, resolveDependencies, type TransportDependencies } from './api/dependencies.ts';
 import { TransportError } from './api/errors.ts';
-import type { TransportMetrics } from './api/metrics.ts';
 import { invalidOption } from './api/option-schemas.ts';
 import type { NodeId, Peer, TransportOptions } from './api/options.ts';
 import type { Asker, RequestHandler } from './api/request.ts';
 import { type ResolvedOptions, resolveOptions, resolvePeers } from './api/resolve-options.ts';
-import type { BuiltInTransport, MessageHandler, PeerUp, SendResult, TransportListener } from './api/transport.ts';
+import type { BuiltInTransport, MessageHandler } from './api/transport.ts';
 import { OpenLinks } from './connection/open-links.ts';
 import type { HandlerTable } from './connection/receivers.ts';
 import { Acceptor, type Admission } from './handshake/acceptor.ts';
@@ -36,11 +33,10 @@ import { type DialResult, dial } from './handshake/dial.ts';
 import type { LinkSecurity } from './handshake/secure-link.ts';
 import { checkPeerCertificate } from './handshake/verify-certificate.ts';
 import { isRequest } from './messenger/define-request.ts';
+import { BaseTransport, type HandshakeMetrics } from './peer/base-transport.ts';
 import { PeerAddresses } from './peer/peer-addresses.ts';
-import { peerMetrics } from './peer/peer-metrics.ts';
 import { RemotePeer, type RemotePeerDependencies } from './peer/remote-peer.ts';
 import { RefusalLog } from './refusal-log.ts';
-import { fromChunks } from './send/queued-message.ts';
 import { LogLimit } from './tools/log-limit.ts';
 import { type Hello, maxBodyBytes, protocolVersion, type Refusal } from './wire/hello.ts';
 
@@ -58,8 +54,7 @@ export function createTransport(options: TransportOptions, dependencies: Transpo
   );
 }
 
-class SocketTransport implements BuiltInTransport {
-  readonly nodeId: NodeId;
+class SocketTransport extends BaseTransport<RemotePeer> implements BuiltInTransport {
   readonly #options: ResolvedOptions;
   readonly #dependencies: ResolvedDependencies;
   readonly #clock: Clock;
@@ -67,19 +62,14 @@ class SocketTransport implements BuiltInTransport {
   readonly #links: OpenLinks;
   readonly #acceptor: Acceptor;
   readonly #refusals: RefusalLog;
-  readonly #listeners = new Listeners<TransportListener>();
-  readonly #handlers: HandlerTable;
-  readonly #channelNumbers: ReadonlyMap<AnyChannel, number>;
-  readonly #peers = new Map<NodeId, RemotePeer>();
   readonly #guests = new Map<NodeId, RemotePeer>();
   /** The numbers of the channels that guests may use. */
   #guestChannels: ReadonlySet<number> = new Set();
-  /** The part of `#handlers` that gets messages of guests. */
+  /** The part of `handlers` that gets messages of guests. */
   readonly #guestHandlers: HandlerTable = [];
   /** Removed peers whose connections are not closed yet. */
   readonly #leaving = new Set<Promise<void>>();
   readonly #instance: Uint8Array;
-  readonly #drops = { 'unknown-peer': 0, stopped: 0 };
   readonly #tlsFailures: LogLimit<string>;
   #security: LinkSecurity | undefined;
   #credentials: TlsCredentials | undefined;
@@ -93,23 +83,18 @@ class SocketTransport implements BuiltInTransport {
   #stopping: Promise<void> | undefined;
 
   constructor(options: ResolvedOptions, dependencies: ResolvedDependencies) {
+    const logger = dependencies.logger.child({ component: 'transport', node: options.nodeId });
+    super(options, logger);
     this.#options = options;
     this.#dependencies = dependencies;
-    this.nodeId = this.#options.nodeId;
     this.#clock = dependencies.clock;
-    this.#logger = dependencies.logger.child({ component: 'transport', node: this.nodeId });
+    this.#logger = logger;
     this.#instance = dependencies.random.bytes(8);
     this.#links = new OpenLinks(this.#clock);
     this.#tlsFailures = new LogLimit(this.#clock);
     this.#refusals = new RefusalLog(this.#clock, this.#logger);
-    this.#channelNumbers = new Map(this.#options.channels.map((channel, number) => [channel, number]));
-    this.#handlers = this.#options.channels.map(() => undefined);
     if (options.tls !== undefined) this.#secure(options.tls.credentials);
     this.#acceptor = this.#createAcceptor();
-  }
-
-  get maxMessageBytes(): number {
-    return this.#options.maxMessageBytes;
   }
 
   get address(): SocketAddress | undefined {
@@ -132,55 +117,11 @@ class SocketTransport implements BuiltInTransport {
     return this.#stopping;
   }
 
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.stop();
-  }
-
-  send<Message>(to: NodeId, channel: Channel<Message>, message: Message): SendResult {
-    const number = this.#numberOf(channel);
-    if (this.#phase !== 'running') {
-      this.#drops.stopped++;
-      return 'stopped';
-    }
-    const peer = this.#recipient(to, number);
-    if (peer !== undefined) return peer.send(number, channel, message);
-    checkNodeId('to', to);
-    this.#drops['unknown-peer']++;
-    return 'unknown-peer';
-  }
-
-  trySend(to: NodeId, channel: AnyChannel, chunks: readonly Uint8Array[]): SendResult {
-    const number = this.#numberOf(channel);
-    checkChunks(chunks);
-    if (this.#phase !== 'running') return 'stopped';
-    const peer = this.#recipient(to, number);
-    if (peer !== undefined) return peer.trySend(number, fromChunks(chunks));
-    checkNodeId('to', to);
-    return 'unknown-peer';
-  }
-
-  receive<Message>(channel: Channel<Message>, handler: MessageHandler<Message>): () => void {
-    const number = this.#numberOf(channel);
-    checkArgument('handler', handler, is.function);
-    if (this.#handlers[number] !== undefined) {
-      throw new TransportError('TRANSPORT_STATE', `channel '${channel.name}' has a handler already`);
-    }
-    this.#setHandler(number, handler as MessageHandler<unknown>);
-    return () => {
-      if (this.#handlers[number] === handler) this.#setHandler(number, undefined);
-    };
-  }
-
-  subscribe(listener: TransportListener): () => void {
-    checkListener(listener);
-    return this.#listeners.add(listener);
-  }
-
   setPeers(peers: readonly Peer[]): void {
     if (this.#phase !== 'running') throw new TransportError('TRANSPORT_STATE', `setPeers while ${this.#phase}`);
     const wanted = new Map(resolvePeers(peers, this.#options).map((peer) => [peer.id, peer]));
     this.#wantedPeers = wanted;
-    const unwanted = [...this.#peers.keys()].filter((id) => !wanted.has(id));
+    const unwanted = [...this.peers.keys()].filter((id) => !wanted.has(id));
     const promoted = [...this.#guests.keys()].filter((id) => wanted.has(id));
     for (const id of [...unwanted, ...promoted]) {
       this.#remove(id);
@@ -188,15 +129,15 @@ class SocketTransport implements BuiltInTransport {
       if (this.#phase !== 'running' || this.#wantedPeers !== wanted) return;
     }
     for (const [id, peer] of wanted) {
-      const known = this.#peers.get(id);
+      const known = this.peers.get(id);
       if (known !== undefined) known.addresses.replace(peer);
-      else if (id !== this.nodeId) this.#add(peer, this.#peers, this.#peerDependencies());
+      else if (id !== this.nodeId) this.#add(peer, this.peers, this.#peerDependencies());
     }
   }
 
   redial(id: NodeId): void {
     checkNodeId('id', id);
-    this.#peers.get(id)?.redial();
+    this.peers.get(id)?.redial();
   }
 
   setGuests(guests: readonly Peer[], channels: readonly AnyChannel[]): void {
@@ -208,25 +149,20 @@ class SocketTransport implements BuiltInTransport {
     if (request !== undefined)
       throw invalidOption(`guests cannot use the request '${request.name}'; give them channels from defineChannel`);
     const wanted = new Map(resolvePeers(guests, this.#options).map((guest) => [guest.id, guest]));
-    this.#guestChannels = new Set(channels.map((channel) => this.#numberOf(channel)));
+    this.#guestChannels = new Set(channels.map((channel) => this.numberOf(channel)));
     this.#wantedGuests = wanted;
-    for (const [number, handler] of this.#handlers.entries()) this.#setHandler(number, handler);
+    for (const [number, handler] of this.handlers.entries()) this.setHandler(number, handler);
     for (const id of this.#guests.keys()) {
       if (!wanted.has(id)) this.#remove(id);
       // A listener may have set other guests, or stopped this transport.
       if (this.#phase !== 'running' || this.#wantedGuests !== wanted) return;
     }
     for (const [id, guest] of wanted) {
-      if (id === this.nodeId || this.#peers.has(id) || this.#wantedPeers.has(id)) continue;
+      if (id === this.nodeId || this.peers.has(id) || this.#wantedPeers.has(id)) continue;
       const known = this.#guests.get(id);
       if (known !== undefined) known.addresses.replace(guest);
       else this.#add(guest, this.#guests, this.#guestDependencies());
     }
-  }
-
-  connectedPeers(): readonly PeerUp[] {
-    const up = [...this.#peers.values()].flatMap(({ up }) => (up === undefined ? [] : [up]));
-    return up.sort((one, other) => one.id - other.id);
   }
 
   reloadCredentials(credentials: TlsCredentials): void {
@@ -237,13 +173,15 @@ class SocketTransport implements BuiltInTransport {
     this.#logger.info({}, 'credentials reloaded');
   }
 
-  metrics(): TransportMetrics {
+  protected get isRunning(): boolean {
+    return this.#phase === 'running';
+  }
+
+  protected handshakeMetrics(): HandshakeMetrics {
     return {
-      peers: [...this.#peers.values()].sort((one, other) => one.id - other.id).map(peerMetrics),
       acceptedConnections: this.#acceptor.acceptedConnections,
       handshakesInProgress: this.#acceptor.handshakesInProgress,
-      refusedHandshakes: { ...this.#refusals.counts },
-      sendDrops: { ...this.#drops },
+      refusedHandshakes: this.#refusals.counts,
       certificateValidUntilMs: this.#certificate?.validUntilMs,
     };
   }
@@ -261,10 +199,10 @@ class SocketTransport implements BuiltInTransport {
     // A listener may call `stop` again before this call has returned.
     if (this.#phase === 'stopped') return Promise.resolve().then(() => this.#stopping);
     this.#phase = 'stopped';
-    this.#notify((listener) => listener.onStop?.());
+    this.notify((listener) => listener.onStop?.());
     const delivering: Promise<void>[] = [];
     const stopping = [...this.#guests.values()].map((guest) => guest.stop('local-stop'));
-    for (const peer of [...this.#peers.values()]) {
+    for (const peer of [...this.peers.values()]) {
       if (peer.isAboutToDeliver) delivering.push(peer.deliverAndStop());
       else stopping.push(peer.stop('local-stop'));
     }
@@ -275,17 +213,17 @@ class SocketTransport implements BuiltInTransport {
     await this.#links.untilAllClosed();
   }
 
-  #setHandler(channel: number, handler: MessageHandler<unknown> | undefined): void {
-    this.#handlers[channel] = handler;
+  protected override setHandler(channel: number, handler: MessageHandler<unknown> | undefined): void {
+    super.setHandler(channel, handler);
     this.#guestHandlers[channel] = this.#guestChannels.has(channel) ? handler : undefined;
   }
 
-  #recipient(id: NodeId, channel: number): RemotePeer | undefined {
-    return this.#peers.get(id) ?? (this.#guestChannels.has(channel) ? this.#guests.get(id) : undefined);
+  protected override recipient(id: NodeId, channel: number): RemotePeer | undefined {
+    return this.peers.get(id) ?? (this.#guestChannels.has(channel) ? this.#guests.get(id) : undefined);
   }
 
   #peerOrGuest(id: NodeId): RemotePeer | undefined {
-    return this.#peers.get(id) ?? this.#guests.get(id);
+    return this.peers.get(id) ?? this.#guests.get(id);
   }
 
   #add(wanted: Peer, to: Map<NodeId, RemotePeer>, dependencies: RemotePeerDependencies): void {
@@ -297,17 +235,13 @@ class SocketTransport implements BuiltInTransport {
   #remove(id: NodeId): void {
     const peer = this.#peerOrGuest(id);
     if (peer === undefined) return;
-    const wasPeer = this.#peers.delete(id);
+    const wasPeer = this.peers.delete(id);
     this.#guests.delete(id);
     const left = peer.stop('removed');
     this.#leaving.add(left);
     void left.then(() => this.#leaving.delete(left));
     // A listener of `onPeerDown` may have added the peer again.
-    if (wasPeer && !this.#peers.has(id)) this.#notify((listener) => listener.onPeerRemoved?.(id));
-  }
-
-  #notify(call: (listener: TransportListener) => unknown): void {
-    notify(this.#listeners, this.#logger, call);
+    if (wasPeer && !this.peers.has(id)) this.notify((listener) => listener.onPeerRemoved?.(id));
   }
 
   #peerDependencies(): RemotePeerDependencies {
@@ -316,16 +250,11 @@ class SocketTransport implements BuiltInTransport {
       random: this.#dependencies.random,
       logger: this.#logger,
       links: this.#links,
-      handlers: this.#handlers,
+      handlers: this.handlers,
       dial: (peer, signal) => this.#dial(peer, signal),
       events: {
-        onUp: (peer) => this.#notify((listener) => listener.onPeerUp?.(peer)),
+        ...this.peerEvents(),
         onHello: (hello) => this.#reportAddress(hello),
-        onDown: (id, reason) => this.#notify((listener) => listener.onPeerDown?.(id, reason)),
-        onGone: (id) => this.#notify((listener) => listener.onPeerGone?.(id)),
-        onUnreachable: (id, cause) => this.#notify((listener) => listener.onUnreachable?.(id, cause)),
-        onConnectFailed: (id, failure) => this.#notify((listener) => listener.onConnectFailed?.(id, failure)),
-        onRoom: (id, channel) => this.#notify((listener) => listener.onRoom?.(id, channel)),
         onRefused: (refusal, address) => this.#refusals.note(refusal, address, undefined),
       },
     };
@@ -340,8 +269,8 @@ class SocketTransport implements BuiltInTransport {
       handlers: this.#guestHandlers,
       events: {
         ...events,
-        onUp: ({ id }) => this.#notify((listener) => listener.onGuestUp?.(id)),
-        onDown: (id) => this.#notify((listener) => listener.onGuestDown?.(id)),
+        onUp: ({ id }) => this.notify((listener) => listener.onGuestUp?.(id)),
+        onDown: (id) => this.notify((listener) => listener.onGuestDown?.(id)),
         onGone: ignore,
         onUnreachable: ignore,
         onConnectFailed: ignore,
@@ -387,12 +316,12 @@ class SocketTransport implements BuiltInTransport {
       },
       onRefused: (refusal, from, hello) => {
         this.#refusals.note(refusal, from, hello?.nodeId);
-        if (hello !== undefined) this.#peers.get(hello.nodeId)?.refusedHere(refusal, from);
+        if (hello !== undefined) this.peers.get(hello.nodeId)?.refusedHere(refusal, from);
       },
       onRefusedByDialler: (refusal, address, hello, certificate) => {
         const nodeId = hello?.nodeId ?? this.#nodeNamedBy(certificate);
         this.#refusals.noteByDialler(refusal, address, nodeId);
-        if (nodeId !== undefined) this.#peers.get(nodeId)?.refusedThisNode(refusal);
+        if (nodeId !== undefined) this.peers.get(nodeId)?.refusedThisNode(refusal);
       },
     });
   }
@@ -402,7 +331,7 @@ class SocketTransport implements BuiltInTransport {
     if (certificate?.verified !== true) return undefined;
     const { certificateNames } = this.#options;
     const isNamed = (id: NodeId): boolean => certificateNames(id).some((name) => certificate.names.includes(name));
-    return [...this.#peers.keys()].find(isNamed);
+    return [...this.peers.keys()].find(isNamed);
   }
 
   #admit(hello: Hello, certificate: TlsPeer | undefined): Admission {
@@ -440,7 +369,7 @@ class SocketTransport implements BuiltInTransport {
 
   #reportAddress({ nodeId: id, address }: Hello): void {
     if (address === undefined || this.#phase !== 'running') return;
-    this.#notify((listener) => listener.onPeerAddress?.({ id, address }));
+    this.notify((listener) => listener.onPeerAddress?.({ id, address }));
   }
 
   #helloTo(meantNodeId: NodeId): Hello {
@@ -488,14 +417,6 @@ class SocketTransport implements BuiltInTransport {
         return this.#credentials;
       },
     };
-  }
-
-  #numberOf(channel: AnyChannel): number {
-    const number = this.#channelNumbers.get(channel);
-    if (number !== undefined) return number;
-    const original = findOriginal(this.#options.channels, channel);
-    if (original === undefined) throw unknownChannel(channel);
-    return this.#numberOf(original);
   }
 }
 

@@ -1,12 +1,4 @@
-import {
-  callListener,
-  checkArgument,
-  checkFields,
-  is,
-  type Listeners,
-  type Logger,
-  showValue,
-} from '@streambus/runtime';
+import { checkArgument, checkFields, is, showValue } from '@streambus/runtime';
 import type { AnyChannel } from './channel.ts';
 import type { TransportError } from './errors.ts';
 import { invalidOption } from './option-schemas.ts';
@@ -49,13 +41,4 @@ export function unknownChannel(channel: AnyChannel): TransportError {
   if (typeof channel?.name !== 'string')
     return invalidOption(`channel is ${showValue(channel)}; it must be a channel from defineChannel`);
   return invalidOption(`channel '${channel.name}' was not given at construction`);
-}
-
-/** Calls each listener. Its failure is logged, and interrupts no change of state. */
-export function notify(
-  listeners: Listeners<TransportListener>,
-  logger: Logger,
-  call: (listener: TransportListener) => unknown,
-): void {
-  listeners.tell((listener) => callListener('a listener of the transport', () => call(listener), logger));
 }

@@ -15,6 +15,13 @@ export function checkHello(hello: Hello, self: LocalNode): Refusal | undefined {
       `versions ${hello.minVersion} to ${hello.maxVersion}; version ${protocolVersion} is spoken`,
     );
   }
+  return checkIdentity(hello, self);
+}
+
+export function checkIdentity(
+  hello: Pick<Hello, 'clusterId' | 'nodeId' | 'meantNodeId'>,
+  self: LocalNode,
+): Refusal | undefined {
   if (hello.clusterId !== self.clusterId) {
     return refuse('wrong-cluster', `cluster '${hello.clusterId}'; this is cluster '${self.clusterId}'`);
   }

@@ -1,4 +1,4 @@
-import { type Deferred, defer, silentLogger } from '@streambus/runtime';
+import { type Deferred, silentLogger } from '@streambus/runtime';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { describe, expect, it, vi } from 'vitest';
 import { connectPair, RawPeer } from '../../test/support/connection-pair.ts';
@@ -59,7 +59,7 @@ async function createWorld() {
       onRefused: () => {},
     },
     dial: (_peer, signal) => {
-      const attempt = { ...defer<DialResult>(), signal, atMs: clock.monotonicMs() };
+      const attempt = { ...Promise.withResolvers<DialResult>(), signal, atMs: clock.monotonicMs() };
       dials.push(attempt);
       return attempt.promise;
     },

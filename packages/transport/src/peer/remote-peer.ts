@@ -1,63 +1,37 @@
-import {
-  assert,
-  Backoff,
-  type Clock,
-  type Deferred,
-  defer,
-  type Logger,
-  type Random,
-  type SocketAddress,
-  type Timer,
-} from '@streambus/runtime';
+import { assert, type Deferred, type Logger, type SocketAddress, type Timer, withDeadline } from '@streambus/runtime';
 import type { AnyChannel } from '../api/channel.ts';
-import type { BreakerState, PeerFailure } from '../api/metrics.ts';
+import type { BreakerState } from '../api/metrics.ts';
 import type { NodeId } from '../api/options.ts';
-import {
-  type ConnectFailure,
-  connectFailures,
-  type PeerDownReason,
-  peerDownReasons,
-  type SendDropCause,
-} from '../api/reasons.ts';
+import type { ConnectFailure, PeerDownReason } from '../api/reasons.ts';
 import type { ResolvedOptions } from '../api/resolve-options.ts';
-import type { PeerUp, SendResult } from '../api/transport.ts';
+import type { SendResult } from '../api/transport.ts';
 import type { Link } from '../connection/link.ts';
 import type { OpenLinks } from '../connection/open-links.ts';
 import { PeerConnection } from '../connection/peer-connection.ts';
-import { PeerTraffic } from '../connection/peer-traffic.ts';
-import { ChannelReceiver, type HandlerTable } from '../connection/receivers.ts';
+import type { ChannelReceiver } from '../connection/receivers.ts';
 import { compareWithConnected, isRestarted, isSameProcess } from '../handshake/check-hello.ts';
 import type { DialResult } from '../handshake/dial.ts';
+import type { ChannelSender } from '../send/channel-sender.ts';
 import { Outbox } from '../send/outbox.ts';
-import { encodeMessage, type QueuedMessage } from '../send/queued-message.ts';
-import { countsOf } from '../tools/counts.ts';
+import { encodeMessage, fromChunks } from '../send/queued-message.ts';
 import { LogLimit } from '../tools/log-limit.ts';
 import type { Hello, Refusal } from '../wire/hello.ts';
-import { Outage } from './outage.ts';
+import { BasePeer, type ConnectionMetrics, type PeerDependencies, type PeerEvents } from './base-peer.ts';
 import type { PeerAddresses } from './peer-addresses.ts';
 
 /** How long a stopping node waits for a connection that is being established. */
 const lastConnectMs = 1000;
 
-export interface RemotePeerEvents {
-  onUp(peer: PeerUp): void;
+interface RemotePeerEvents extends PeerEvents {
   /** The hello of a new connection. */
   onHello(hello: Hello): void;
-  onDown(id: NodeId, reason: PeerDownReason): void;
-  onGone(id: NodeId): void;
-  onUnreachable(id: NodeId, cause: SendDropCause): void;
-  onConnectFailed(id: NodeId, failure: PeerFailure): void;
-  onRoom(id: NodeId, channel: string): void;
   /** This node has dialled and refused the peer. */
   onRefused(refusal: Refusal, address: SocketAddress): void;
 }
 
-export interface RemotePeerDependencies {
-  readonly clock: Clock;
-  readonly random: Random;
+export interface RemotePeerDependencies extends PeerDependencies {
   readonly logger: Logger;
   readonly links: OpenLinks;
-  readonly handlers: HandlerTable;
   readonly events: RemotePeerEvents;
   /** Makes one connection attempt. */
   dial(peer: RemotePeer, signal: AbortSignal): Promise<DialResult>;
@@ -73,7 +47,7 @@ export interface RemotePeerDependencies {
  *
  * ```text
  * state       field         event                                    next state
- * stopped     not #running  start                                    dialling
+ * stopped     not running   start                                    dialling
  * connected   #connection   the connection is lost                   waiting; for 0 ms if it was stable
  *                           a newer connection is accepted           connected, after onDown and onUp
  *                           a restarted peer asks to be dialled      dialling
@@ -86,7 +60,7 @@ export interface RemotePeerDependencies {
  * ```
  *
  * `stop` leads from every state to stopped. After `deliverAndStop` has set `#lastConnection`, so does every step that
- * would lead to connected: that connection only sends the queued messages. The circuit breaker ({@link Outage}) runs
+ * would lead to connected: that connection only sends the queued messages. The circuit breaker (`Outage`) runs
  * beside dialling and waiting, and decides only whether `send` queues or drops. `#assertState` checks the fields after
  * each step.
  *
@@ -100,20 +74,11 @@ export interface RemotePeerDependencies {
  * 5. The aborted attempt returns.        It finds #attemptAgain, and dials. Otherwise no timer would be left to do so.
  * ```
  */
-export class RemotePeer {
-  readonly id: NodeId;
+export class RemotePeer extends BasePeer {
   readonly outbox: Outbox;
-  readonly receivers: readonly ChannelReceiver[];
-  readonly traffic: PeerTraffic = new PeerTraffic();
-  readonly connectFailures: Record<ConnectFailure, number> = countsOf(connectFailures);
-  readonly disconnects: Record<PeerDownReason, number> = countsOf(peerDownReasons);
-  connects = 0;
-  lastFailure: PeerFailure | undefined;
   readonly addresses: PeerAddresses;
   readonly #options: ResolvedOptions;
   readonly #dependencies: RemotePeerDependencies;
-  readonly #backoff: Backoff;
-  readonly #outage: Outage;
   readonly #channelWarnings: LogLimit<string>;
   #connection: PeerConnection | undefined;
   #attempt: AbortController | undefined;
@@ -127,27 +92,16 @@ export class RemotePeer {
   /** The peer has asked to be dialled during an attempt. */
   #attemptAgain = false;
   #retry: Timer | undefined;
-  #running = false;
   /** Set while a stopping node waits for a connection. It resolves when that is established, or has failed. */
   #lastConnection: Deferred<void> | undefined;
-  /** Failures that were reported since the last connection. */
-  readonly #reportedFailures = new Set<ConnectFailure>();
-  /** Causes of message loss that were reported since the queues were last empty. */
-  readonly #reportedLosses = new Set<SendDropCause>();
 
   constructor(id: NodeId, addresses: PeerAddresses, options: ResolvedOptions, dependencies: RemotePeerDependencies) {
-    this.id = id;
+    super(id, options, dependencies);
     this.addresses = addresses;
     this.#options = options;
     this.#dependencies = dependencies;
     this.outbox = new Outbox(options.channels, options.maxMessageBytes);
-    const onLoadChanged = (receiver: ChannelReceiver): void => this.#connection?.noteLoad(receiver);
-    this.receivers = options.channels.map(
-      (channel, number) => new ChannelReceiver(channel, number, dependencies.handlers, onLoadChanged),
-    );
-    this.#backoff = new Backoff({ minMs: options.minBackoffMs, maxMs: options.maxBackoffMs }, dependencies.random);
     this.#channelWarnings = new LogLimit(dependencies.clock);
-    this.#outage = new Outage(dependencies.clock, options.breakerOpensAfterMs, () => this.#openBreaker());
   }
 
   /** The address for the next attempt. */
@@ -159,22 +113,21 @@ export class RemotePeer {
     return this.#connection;
   }
 
-  /** The connected peer; undefined while it is not connected. */
-  get up(): PeerUp | undefined {
-    if (this.#connection === undefined) return undefined;
-    const { incarnation, features } = this.#connection.hello;
-    return { id: this.id, incarnation, features: (features & this.#options.features) >>> 0 };
-  }
-
-  get breaker(): BreakerState {
-    if (!this.#outage.breakerIsOpen) return 'closed';
+  protected get breaker(): BreakerState {
+    if (!this.outage.breakerIsOpen) return 'closed';
     return this.#attempt === undefined ? 'open' : 'half-open';
   }
 
-  start(): void {
-    this.#running = true;
-    this.#outage.begin(undefined);
-    this.#tryNow();
+  protected connectionMetrics(): ConnectionMetrics {
+    return {
+      encrypted: this.#connection?.isEncrypted === true,
+      inflightBytes: this.#connection?.window.inflightBytes ?? 0,
+      windowBytes: this.#connection?.windowBytes ?? 0,
+    };
+  }
+
+  protected noteLoad(receiver: ChannelReceiver): void {
+    this.#connection?.noteLoad(receiver);
   }
 
   /** Whether messages are queued for a connection that is being established, in either direction. */
@@ -185,11 +138,9 @@ export class RemotePeer {
 
   /** Like {@link stop}, but first waits briefly for the connection, only to send the queued messages over it. */
   async deliverAndStop(): Promise<void> {
-    const last = defer<void>();
+    const last = Promise.withResolvers<void>();
     this.#lastConnection = last;
-    const timer = this.#dependencies.clock.setTimer(lastConnectMs, () => last.resolve());
-    await last.promise;
-    timer.cancel();
+    await withDeadline(last.promise, { clock: this.#dependencies.clock, timeoutMs: lastConnectMs });
     await this.stop('local-stop');
   }
 
@@ -198,9 +149,9 @@ export class RemotePeer {
    * @param reason - from the view of the peer
    */
   async stop(reason: 'removed' | 'local-stop'): Promise<void> {
-    this.#running = false;
+    this.running = false;
     this.#cancelRetry();
-    this.#outage.end();
+    this.outage.end();
     this.#attempt?.abort();
     const connection = this.#connection;
     if (connection !== undefined) {
@@ -208,34 +159,32 @@ export class RemotePeer {
       this.#lost(reason, 'this node ended it');
       await closed;
     }
-    if (this.outbox.dropAll()) this.#noteLastLoss();
+    if (this.outbox.dropAll()) this.noteLastLoss();
     await this.#attemptDone;
     this.#assertState();
   }
 
   send(channelNumber: number, channel: AnyChannel, message: unknown): SendResult {
-    const sender = this.outbox.senders[channelNumber];
-    if (sender === undefined || !sender.known) return this.#dropped(channelNumber, 'no-such-channel');
-    if (this.#connection === undefined && (this.#outage.breakerIsOpen || channel.whilePeerIsDown === 'drop')) {
-      return this.#dropped(channelNumber, 'peer-down');
+    const sender = this.outbox.senders[channelNumber] as ChannelSender;
+    if (!sender.known) return this.drop(sender, 'no-such-channel');
+    if (this.#connection === undefined && (this.outage.breakerIsOpen || channel.whilePeerIsDown === 'drop')) {
+      return this.drop(sender, 'peer-down');
     }
     const encoded = encodeMessage(channel.codec, message);
-    if (this.outbox.isTooLarge(sender, encoded.length)) return this.#dropped(channelNumber, 'too-large');
+    if (this.outbox.isTooLarge(sender, encoded.length)) return this.drop(sender, 'too-large');
     // All messages of one turn get the same time, because reading the clock costs more than queueing a message.
     const nowMs = this.#connection?.flushWantedMs ?? this.#dependencies.clock.monotonicMs();
-    const outcome = sender.offer(encoded, nowMs);
-    if (outcome !== 'queued') this.#noteLoss('queue-full');
-    if (outcome === 'dropped-newest') return 'queue-full';
-    this.#connection?.requestFlush(nowMs);
-    return 'queued';
+    const result = this.offer(sender, encoded, nowMs);
+    if (result === 'queued') this.#connection?.requestFlush(nowMs);
+    return result;
   }
 
-  /** See `Transport.trySend`. */
-  trySend(channelNumber: number, message: QueuedMessage): SendResult {
+  trySend(channelNumber: number, chunks: readonly Uint8Array[]): SendResult {
     const connection = this.#connection;
     if (connection === undefined) return 'peer-down';
-    const sender = this.outbox.senders[channelNumber];
-    if (sender === undefined || !sender.known) return 'no-such-channel';
+    const sender = this.outbox.senders[channelNumber] as ChannelSender;
+    if (!sender.known) return 'no-such-channel';
+    const message = fromChunks(chunks);
     if (this.outbox.isTooLarge(sender, message.length)) return 'too-large';
     const nowMs = connection.flushWantedMs ?? this.#dependencies.clock.monotonicMs();
     if (!sender.offerIfRoom(message, nowMs)) return 'queue-full';
@@ -260,28 +209,28 @@ export class RemotePeer {
     // If the process at the configured address also requests a connection, the other process must still be recognised
     // as a duplicate.
     if (this.#dialRequest === undefined || !isRestarted(this.#dialRequest, hello)) this.#dialRequest = hello;
-    this.#backoff.reset();
-    this.#tryNow();
+    this.backoff.reset();
+    this.tryNow();
     this.#assertState();
   }
 
   /** Ends the present backoff early. */
   redial(): void {
     if (this.#retry === undefined) return;
-    this.#tryNow();
+    this.tryNow();
     this.#assertState();
   }
 
   /** The handshake of an accepted connection is complete. */
   accepted(link: Link, hello: Hello): void {
     const connected = this.#connection;
-    if (!this.#running || !this.admits(hello)) {
+    if (!this.running || !this.admits(hello)) {
       link.destroy();
       return;
     }
     if (connected !== undefined) this.#replace(connected);
     // A listener may have removed the peer.
-    if (!this.#running) {
+    if (!this.running) {
       link.destroy();
       return;
     }
@@ -295,14 +244,7 @@ export class RemotePeer {
     this.connectFailures[reason]++;
     if (this.#connection !== undefined) return;
     this.lastFailure = { failure: reason, detail, address: this.address };
-    this.#reportFailure(this.lastFailure);
-  }
-
-  /** This node has refused a node that dialled with the id of this peer. */
-  refusedHere({ reason, detail }: Refusal, address: SocketAddress): void {
-    if (this.#connection === undefined && reason !== 'other-direction') {
-      this.#reportFailure({ failure: reason, detail, address });
-    }
+    this.reportFailure(this.lastFailure);
   }
 
   /** This node has dialled, and the network failed or the peer has refused. */
@@ -314,18 +256,12 @@ export class RemotePeer {
     this.lastFailure = { failure, detail, address: this.address };
     if (failure === 'other-direction') return;
     const fields = { peer: this.id, address: this.address, failure, detail };
-    if (this.#outage.isNews(failure)) this.#dependencies.logger.warn(fields, 'cannot connect to a peer');
+    if (this.outage.isNews(failure)) this.#dependencies.logger.warn(fields, 'cannot connect to a peer');
     else this.#dependencies.logger.debug(fields, 'still cannot connect to a peer');
-    this.#reportFailure(this.lastFailure);
+    this.reportFailure(this.lastFailure);
   }
 
-  #reportFailure(failure: PeerFailure): void {
-    if (!this.#running || this.#reportedFailures.has(failure.failure)) return;
-    this.#reportedFailures.add(failure.failure);
-    this.#dependencies.events.onConnectFailed(this.id, failure);
-  }
-
-  #tryNow(): void {
+  protected tryNow(): void {
     if (this.#attempt !== undefined) {
       this.#attemptAgain = true;
       return;
@@ -337,10 +273,10 @@ export class RemotePeer {
   #tryLater(delayMs: number): void {
     this.#cancelRetry();
     // A listener may have removed the peer.
-    if (!this.#running) return;
+    if (!this.running) return;
     this.#retry = this.#dependencies.clock.setTimer(delayMs, () => {
       this.#retry = undefined;
-      this.#tryNow();
+      this.tryNow();
       this.#assertState();
     });
   }
@@ -354,12 +290,12 @@ export class RemotePeer {
   #assertState(): void {
     const isDialling = this.#attempt?.signal.aborted === false;
     const isWaiting = this.#retry !== undefined;
-    if (!this.#running) {
+    if (!this.running) {
       assert(this.#connection === undefined, 'a stopped peer has no connection');
       assert(!isDialling && !isWaiting, 'a stopped peer is not dialled');
     } else if (this.#connection !== undefined) {
       assert(!isDialling && !isWaiting, 'a connected peer is not dialled');
-      assert(!this.#outage.breakerIsOpen, 'the breaker of a connected peer is closed');
+      assert(!this.outage.breakerIsOpen, 'the breaker of a connected peer is closed');
     } else {
       const dialsAfterAbort = this.#attempt !== undefined && this.#attemptAgain;
       assert(isDialling || isWaiting || dialsAfterAbort, 'a peer without a connection will be dialled');
@@ -368,7 +304,7 @@ export class RemotePeer {
   }
 
   async #try(): Promise<void> {
-    if (!this.#running || this.#connection !== undefined) return;
+    if (!this.running || this.#connection !== undefined) return;
     assert(this.#attempt === undefined, 'one attempt to connect runs at a time');
     const attempt = new AbortController();
     this.#attempt = attempt;
@@ -379,11 +315,11 @@ export class RemotePeer {
     if (attempt.signal.aborted) {
       if (result.type === 'connected') result.link.destroy();
       // The attempt was cancelled for another connection, which may be lost by now.
-      if (this.#attemptAgain) this.#tryNow();
+      if (this.#attemptAgain) this.tryNow();
     } else if (result.type === 'connected') {
       this.#noteRival(result.hello);
       // The logger may have stopped this node.
-      if (this.#running) this.#establish(result.link, result.hello);
+      if (this.running) this.#establish(result.link, result.hello);
       else result.link.destroy();
     } else this.#attemptFailed(result, dialled);
     this.#assertState();
@@ -409,26 +345,24 @@ export class RemotePeer {
       this.#noteFailure(result.refusal.reason, result.refusal.detail);
     } else {
       this.#noteFailure(result.failure, result.detail);
-      const mayBeEnding = this.#outage.mayBeEnding(result.failure);
+      const mayBeEnding = this.outage.mayBeEnding(result.failure);
       again ||= mayBeEnding;
       if (mayBeEnding || result.failure === 'other-direction') triesNextAddress = false;
-      if (result.failure === 'refused' && this.#outage.provesGone()) this.#dependencies.events.onGone(this.id);
+      if (result.failure === 'refused' && this.outage.provesGone()) this.#dependencies.events.onGone(this.id);
     }
     if (result.type === 'refused' || result.failure !== 'other-direction') this.#lastConnection?.resolve();
     // A refusal at a fallback address says nothing about the process that was connected.
-    if (triesNextAddress && this.addresses.advance()) this.#outage.forgetSuspicion();
-    this.#tryLater(again ? 0 : this.#backoff.next());
+    if (triesNextAddress && this.addresses.advance()) this.outage.forgetSuspicion();
+    this.#tryLater(again ? 0 : this.backoff.next());
   }
 
   #establish(link: Link, hello: Hello): void {
     assert(this.#connection === undefined, 'a peer has at most one connection');
     this.#cancelRetry();
-    this.#outage.end();
+    this.noteConnected();
     this.lastFailure = undefined;
-    this.#reportedFailures.clear();
-    this.connects++;
     const refused = this.outbox.connected(hello);
-    if (refused !== undefined) this.#noteLoss(refused);
+    if (refused !== undefined) this.noteLoss(refused);
     const { clock, links } = this.#dependencies;
     const connection = new PeerConnection(
       { ...this.#options, peerId: this.id, hello },
@@ -451,7 +385,7 @@ export class RemotePeer {
     );
     if (this.#lastConnection !== undefined) {
       // The application has stopped this node, so it gets no event and no message from this connection.
-      this.#running = false;
+      this.running = false;
       void connection.close('local-stop');
       this.#lastConnection.resolve();
       return;
@@ -479,41 +413,22 @@ export class RemotePeer {
     this.#connection = undefined;
     this.#rival = undefined;
     this.disconnects[reason]++;
-    if (this.outbox.disconnected()) this.#noteLoss('peer-down');
+    if (this.outbox.disconnected()) this.noteLoss('peer-down');
     const expected = reason === 'stopped' || reason === 'removed' || reason === 'local-stop';
     this.#dependencies.logger[expected ? 'info' : 'warn']({ peer: this.id, reason, detail }, 'peer disconnected');
-    if (this.#running) this.#reconnect(connection, reason);
+    if (this.running) this.#tryLater(this.beginOutage(reason, connection.establishedMs));
     this.#assertState();
     this.#dependencies.events.onDown(this.id, reason);
   }
 
-  /**
-   * Reconnects at once after a stable connection, which also shows soon whether the peer has ended. Otherwise uses the
-   * backoff.
-   */
-  #reconnect(lost: PeerConnection, reason: PeerDownReason): void {
-    const { clock } = this.#dependencies;
-    this.#outage.begin(reason);
-    const held = clock.monotonicMs() - lost.establishedMs >= this.#options.backoffResetAfterMs;
-    if (held) this.#backoff.reset();
-    this.#tryLater(held ? 0 : this.#backoff.next());
-  }
-
-  #openBreaker(): void {
+  protected openBreaker(): void {
     // Dropping the queues could cut off a message that is partly sent.
     assert(this.#connection === undefined, 'the breaker opens only without a connection');
     this.#dependencies.logger.info(
       { peer: this.id },
       'a peer is unavailable: messages for it are dropped until it is connected',
     );
-    if (this.outbox.dropAll()) this.#noteLoss('peer-down');
-  }
-
-  #dropped(channelNumber: number, cause: SendDropCause): SendResult {
-    const sender = this.outbox.senders[channelNumber];
-    if (sender !== undefined) sender.drops[cause]++;
-    if (cause !== 'too-large') this.#noteLoss(cause);
-    return cause;
+    if (this.outbox.dropAll()) this.noteLoss('peer-down');
   }
 
   #warn(fields: { readonly channel: string; readonly err?: Error }, message: string): void {
@@ -521,28 +436,8 @@ export class RemotePeer {
     if (more !== undefined) this.#dependencies.logger.warn({ peer: this.id, ...fields, ...more }, message);
   }
 
-  /** Reports a loss later in this turn, so that no listener runs inside `send`. */
-  #noteLoss(dropped: SendDropCause): void {
-    // If the peer is not connected, that is why the queue is full.
-    const cause = this.#connection === undefined && dropped === 'queue-full' ? 'peer-down' : dropped;
-    if (this.#reportedLosses.has(cause) || !this.#running) return;
-    this.#reportedLosses.add(cause);
-    queueMicrotask(() => {
-      if (this.#running) this.#dependencies.events.onUnreachable(this.id, cause);
-      else this.#reportedLosses.delete(cause);
-    });
-  }
-
-  /** Reports the messages that were dropped because this node stopped or removed the peer. */
-  #noteLastLoss(): void {
-    // Decided later, because the stop cancels a report from earlier in this turn.
-    queueMicrotask(() => {
-      if (!this.#reportedLosses.has('peer-down')) this.#dependencies.events.onUnreachable(this.id, 'peer-down');
-    });
-  }
-
   #noteSent(): void {
-    if (this.#reportedLosses.size > 0 && this.outbox.isEmpty()) this.#reportedLosses.clear();
+    if (this.reportedLosses.size > 0 && this.outbox.isEmpty()) this.reportedLosses.clear();
     for (const { name } of this.outbox.takeRoom()) this.#dependencies.events.onRoom(this.id, name);
   }
 }

@@ -110,6 +110,18 @@ export class ChannelSender {
     return this.#writeChunk(batch, message, nowMs);
   }
 
+  /** Dequeues a whole message, for a connection without frames. It drops those before it that are too large. */
+  take(nowMs: number, maxMessageBytes: number): QueuedMessage | undefined {
+    while ((this.#queue.head()?.length ?? 0) > maxMessageBytes) {
+      this.drops['too-large']++;
+      this.#queue.shift();
+      this.#count();
+    }
+    const message = this.#queue.head();
+    if (message !== undefined) this.#dequeueSent(message, nowMs);
+    return message;
+  }
+
   /** Call after a lost connection, so that a partly sent message is resent from its start. */
   rewind(): void {
     this.#headSentBytes = 0;
@@ -213,6 +225,10 @@ export class ChannelSender {
     // Do not release a prefixed message: its first chunk, the channel name, is reused by the next message.
     if (this.channel.reusesMemory && this.place.prefix === undefined)
       batch.noteLast('chunks' in message ? message.chunks : [message]);
+    this.#dequeueSent(message, nowMs);
+  }
+
+  #dequeueSent(message: QueuedMessage, nowMs: number): void {
     this.timeInQueueMs.observe(nowMs - this.#queue.headTimeMs());
     this.sentMessages++;
     this.sentBytes += message.length;

@@ -1,27 +1,24 @@
 import type { AnyChannel, ChannelPriority } from '../api/channel.ts';
-import type { SendDropCause } from '../api/reasons.ts';
-import { MemoryChannel } from './memory-channel.ts';
+import { ChannelSender } from '../send/channel-sender.ts';
 
 /** While both priorities have queued messages, this many `normal` messages are sent per `bulk` message. */
 const normalShareMessages = 4;
 
 /** All channels to one peer, and their scheduling. It outlives connections. */
 export class MemoryOutbox {
-  readonly channels: ReadonlyMap<string, MemoryChannel>;
+  readonly senders: readonly ChannelSender[];
   #normalCredit = normalShareMessages;
 
-  constructor(channels: readonly AnyChannel[], onDrop: (cause: SendDropCause) => void, onLoadChanged: () => void) {
-    this.channels = new Map(
-      channels.map((channel) => [channel.name, new MemoryChannel(channel, onDrop, onLoadChanged)]),
-    );
+  constructor(channels: readonly AnyChannel[]) {
+    this.senders = channels.map((channel, number) => new ChannelSender(channel, { number, listedName: channel.name }));
   }
 
   get isEmpty(): boolean {
-    return [...this.channels.values()].every((channel) => channel.isEmpty);
+    return this.senders.every((sender) => sender.queuedMessages === 0);
   }
 
   /** The channel whose message is sent next. Without room, only `urgent` channels may send. */
-  next(hasCapacity: boolean, isPaused: (channelName: string) => boolean): MemoryChannel | undefined {
+  next(hasCapacity: boolean, isPaused: (channelName: string) => boolean): ChannelSender | undefined {
     const urgent = this.#waiting('urgent', isPaused);
     if (urgent !== undefined || !hasCapacity) return urgent;
     const normal = this.#waiting('normal', isPaused);
@@ -31,10 +28,9 @@ export class MemoryOutbox {
     return this.#normalCredit === normalShareMessages ? bulk : normal;
   }
 
-  #waiting(priority: ChannelPriority, isPaused: (channelName: string) => boolean): MemoryChannel | undefined {
-    for (const channel of this.channels.values()) {
-      if (channel.channel.priority === priority && !channel.isEmpty && !isPaused(channel.channel.name)) return channel;
-    }
-    return undefined;
+  #waiting(priority: ChannelPriority, isPaused: (channelName: string) => boolean): ChannelSender | undefined {
+    return this.senders.find(
+      ({ channel, isReady }) => channel.priority === priority && isReady && !isPaused(channel.name),
+    );
   }
 }

@@ -12,6 +12,7 @@ import { createSeededRandom } from '@streambus/runtime/testing';
 import { TransportError } from '../api/errors.ts';
 import type { NodeId, Peer, TransportOptions } from '../api/options.ts';
 import type { ConnectFailure } from '../api/reasons.ts';
+import { resolveOptions } from '../api/resolve-options.ts';
 import type { Transport } from '../api/transport.ts';
 import { LinkEnd, type LinkWire } from './memory-link.ts';
 import { MemoryTransport, type MemoryTransportWorld } from './memory-transport.ts';
@@ -105,7 +106,7 @@ class Hub implements MemoryTransportHub, MemoryTransportWorld, LinkWire {
   }
 
   createTransport(options: TransportOptions): Transport {
-    return new MemoryTransport(this, options);
+    return new MemoryTransport(this, resolveOptions(options));
   }
 
   cut(one: NodeId, other: NodeId): void {
@@ -130,7 +131,7 @@ class Hub implements MemoryTransportHub, MemoryTransportWorld, LinkWire {
   }
 
   disconnect(one: NodeId, other: NodeId): void {
-    this.#find(one)?.resetConnection(other);
+    this.#find(one)?.peer(other)?.connection?.end.reset();
   }
 
   kill(id: NodeId): void {

@@ -1,25 +1,13 @@
-import {
-  type Clock,
-  checkArgument,
-  is,
-  Listeners,
-  type Logger,
-  type Random,
-  type SocketAddress,
-} from '@streambus/runtime';
-import type { AnyChannel, Channel } from '../api/channel.ts';
-import { findOriginal } from '../api/channel-origin.ts';
-import { checkChunks, checkListener, checkNodeId, notify, unknownChannel } from '../api/check-calls.ts';
+import type { Clock, Logger, Random, SocketAddress } from '@streambus/runtime';
+import type { AnyChannel } from '../api/channel.ts';
 import { TransportError } from '../api/errors.ts';
-import type { TransportMetrics } from '../api/metrics.ts';
-import type { NodeId, Peer, TransportOptions } from '../api/options.ts';
-import { type ConnectFailure, type ReceiveDropCause, type RefusalReason, refusalReasons } from '../api/reasons.ts';
-import { type ResolvedOptions, resolveOptions, resolvePeers } from '../api/resolve-options.ts';
-import type { MessageHandler, PeerUp, SendResult, Transport, TransportListener } from '../api/transport.ts';
-import { decodeMessage } from '../connection/receivers.ts';
-import { encodeWhole } from '../send/queued-message.ts';
+import type { NodeId, Peer } from '../api/options.ts';
+import { type ConnectFailure, type RefusalReason, refusalReasons } from '../api/reasons.ts';
+import { type ResolvedOptions, resolvePeers } from '../api/resolve-options.ts';
+import type { Transport } from '../api/transport.ts';
+import { checkIdentity } from '../handshake/check-hello.ts';
+import { BaseTransport, type HandshakeMetrics } from '../peer/base-transport.ts';
 import { countsOf } from '../tools/counts.ts';
-import type { MemoryChannel } from './memory-channel.ts';
 import { type MemoryHello, MemoryPeer, type MemoryPeerHost } from './memory-peer.ts';
 
 /** The parts of the simulated network that a node uses. */
@@ -40,40 +28,24 @@ export interface MemoryTransportWorld {
 }
 
 /** The in-memory implementation of {@link Transport}. */
-export class MemoryTransport implements Transport, MemoryPeerHost {
+export class MemoryTransport extends BaseTransport<MemoryPeer> implements Transport, MemoryPeerHost {
   readonly options: ResolvedOptions;
-  readonly clock: Clock;
-  readonly random: Random;
   readonly logger: Logger;
   frozen = false;
   readonly #world: MemoryTransportWorld;
-  readonly #channels: ReadonlySet<AnyChannel>;
-  readonly #handlers = new Map<string, MessageHandler<unknown>>();
-  readonly #listeners = new Listeners<TransportListener>();
-  readonly #peers = new Map<NodeId, MemoryPeer>();
   #state: 'new' | 'running' | 'stopped' = 'new';
   #wantedPeers: readonly Peer[] = [];
   #incarnation = 0;
   #address: SocketAddress | undefined;
   #acceptedConnections = 0;
   readonly #refused = countsOf(refusalReasons);
-  readonly #sendDrops = { 'unknown-peer': 0, stopped: 0 };
 
-  constructor(world: MemoryTransportWorld, options: TransportOptions) {
+  constructor(world: MemoryTransportWorld, options: ResolvedOptions) {
+    const logger = world.logger.child({ node: options.nodeId });
+    super(options, logger);
     this.#world = world;
-    this.options = resolveOptions(options);
-    this.clock = world.clock;
-    this.random = world.random;
-    this.logger = world.logger.child({ node: options.nodeId });
-    this.#channels = new Set(this.options.channels);
-  }
-
-  get maxMessageBytes(): number {
-    return this.options.maxMessageBytes;
-  }
-
-  get nodeId(): NodeId {
-    return this.options.nodeId;
+    this.options = options;
+    this.logger = logger;
   }
 
   get address(): SocketAddress | undefined {
@@ -94,52 +66,14 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
   async stop(): Promise<void> {
     if (this.#state === 'stopped') return;
     this.#end();
-    this.tell((listener) => listener.onStop?.());
-    for (const peer of this.#peers.values()) peer.stop('stopped', 'local-stop');
-  }
-
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.stop();
+    this.notify((listener) => listener.onStop?.());
+    for (const peer of this.peers.values()) peer.stop('stopped', 'local-stop');
   }
 
   /** Kills it like `kill -9`: at once, and without notifying local listeners. */
   kill(): void {
     if (!this.#end()) return;
-    for (const peer of this.#peers.values()) peer.kill();
-  }
-
-  send<Message>(to: NodeId, channel: Channel<Message>, message: Message): SendResult {
-    this.#checkChannel(channel);
-    const peer = this.#peers.get(to);
-    if (this.#state !== 'running') return this.#countDrop('stopped');
-    checkNodeId('to', to);
-    if (peer === undefined) return this.#countDrop('unknown-peer');
-    return peer.send(channel.name, encodeWhole(channel.codec, message));
-  }
-
-  trySend(to: NodeId, channel: AnyChannel, chunks: readonly Uint8Array[]): SendResult {
-    this.#checkChannel(channel);
-    checkChunks(chunks);
-    if (this.#state !== 'running') return 'stopped';
-    checkNodeId('to', to);
-    return this.#peers.get(to)?.trySend(channel.name, Buffer.concat(chunks)) ?? 'unknown-peer';
-  }
-
-  receive<Message>(channel: Channel<Message>, handler: MessageHandler<Message>): () => void {
-    this.#checkChannel(channel);
-    checkArgument('handler', handler, is.function);
-    if (this.#handlers.has(channel.name)) {
-      throw new TransportError('TRANSPORT_STATE', `channel '${channel.name}' has a handler; one is allowed`);
-    }
-    this.#handlers.set(channel.name, handler as MessageHandler<unknown>);
-    return () => {
-      if (this.#handlers.get(channel.name) === handler) this.#handlers.delete(channel.name);
-    };
-  }
-
-  subscribe(listener: TransportListener): () => void {
-    checkListener(listener);
-    return this.#listeners.add(listener);
+    for (const peer of this.peers.values()) peer.kill();
   }
 
   setPeers(peers: readonly Peer[]): void {
@@ -149,23 +83,19 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
     const resolved = resolvePeers(peers, this.options).filter(({ id }) => id !== this.nodeId);
     this.#wantedPeers = resolved;
     const wanted = new Map(resolved.map((peer) => [peer.id, peer]));
-    for (const [id, peer] of this.#peers) {
+    for (const [id, peer] of this.peers) {
       if (wanted.has(id)) continue;
-      this.#peers.delete(id);
+      this.peers.delete(id);
       peer.stop('removed', 'removed');
-      if (!this.#peers.has(id)) this.tell((listener) => listener.onPeerRemoved?.(id));
+      if (!this.peers.has(id)) this.notify((listener) => listener.onPeerRemoved?.(id));
       // A listener may have stopped this node or set other peers.
       if (this.#state !== 'running' || this.#wantedPeers !== resolved) return;
     }
     for (const peer of wanted.values()) {
-      const known = this.#peers.get(peer.id);
+      const known = this.peers.get(peer.id);
       if (known === undefined) this.#addPeer(peer);
       else known.moveTo(peer.address);
     }
-  }
-
-  connectedPeers(): readonly PeerUp[] {
-    return this.#sortedPeers().flatMap(({ up }) => (up === undefined ? [] : [up]));
   }
 
   /** The in-memory transport ignores credentials. */
@@ -174,25 +104,26 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
     throw new TransportError('TRANSPORT_CREDENTIALS', 'this transport was made without tls');
   }
 
-  metrics(): TransportMetrics {
+  protected get isRunning(): boolean {
+    return this.#state === 'running';
+  }
+
+  protected handshakeMetrics(): HandshakeMetrics {
     return {
-      peers: this.#sortedPeers().map((peer) => peer.metrics()),
       acceptedConnections: this.#acceptedConnections,
       handshakesInProgress: 0,
-      refusedHandshakes: { ...this.#refused },
-      sendDrops: { ...this.#sendDrops },
+      refusedHandshakes: this.#refused,
       certificateValidUntilMs: undefined,
     };
   }
 
-  /** Re-evaluates the faults that block this transport's connections. */
-  refresh(): void {
-    for (const peer of this.#peers.values()) peer.refresh();
+  protected override describeSecondHandler({ name }: AnyChannel): string {
+    return `channel '${name}' has a handler; one is allowed`;
   }
 
-  /** Breaks the connection with a peer, for both. */
-  resetConnection(id: NodeId): void {
-    this.#peers.get(id)?.reset();
+  /** Re-evaluates the faults that block this transport's connections. */
+  refresh(): void {
+    for (const peer of this.peers.values()) peer.refresh();
   }
 
   /** The hello that this node sends to the given node. */
@@ -212,39 +143,22 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
   /** Handles an incoming attempt. @returns the local state of the peer to connect, or the reason for refusing it */
   accept(hello: MemoryHello): MemoryPeer | RefusalReason {
     this.#acceptedConnections++;
-    const peer = this.#peers.get(hello.nodeId);
-    const reason = this.#refusalOf(hello) ?? (peer === undefined ? 'unknown-node' : peer.refusalOf(hello));
+    const peer = this.peers.get(hello.nodeId);
+    const reason =
+      checkIdentity(hello, this.options)?.reason ?? (peer === undefined ? 'unknown-node' : peer.refusalOf(hello));
     if (reason === undefined) return peer as MemoryPeer;
     this.#refused[reason]++;
-    peer?.refusedHere(reason);
+    peer?.refusedHere({ reason, detail: reason }, peer.address);
     this.logger.warn({ peer: hello.nodeId, reason }, 'refused a handshake');
     return reason;
   }
 
   peer(id: NodeId): MemoryPeer | undefined {
-    return this.#peers.get(id);
+    return this.peers.get(id);
   }
 
   dial(peer: Peer, onFailure: (failure: ConnectFailure) => void): () => void {
     return this.#world.dial(this, peer, onFailure);
-  }
-
-  handle(from: NodeId, { channel, unfinished }: MemoryChannel, bytes: Uint8Array): ReceiveDropCause | undefined {
-    const handler = this.#handlers.get(channel.name);
-    if (handler === undefined) return 'no-handler';
-    let message: unknown;
-    try {
-      message = decodeMessage(channel.codec, bytes);
-    } catch (err) {
-      this.logger.warn({ peer: from, channel: channel.name, err }, 'dropped a message that cannot be decoded');
-      return 'undecodable';
-    }
-    unfinished.track(handler(from, message), bytes.length);
-    return undefined;
-  }
-
-  tell(tellOne: (listener: TransportListener) => void): void {
-    notify(this.#listeners, this.logger, tellOne);
   }
 
   #end(): boolean {
@@ -255,29 +169,9 @@ export class MemoryTransport implements Transport, MemoryPeerHost {
   }
 
   #addPeer(peer: Peer): void {
-    const added = new MemoryPeer(this, peer);
-    this.#peers.set(peer.id, added);
+    const { clock, random } = this.#world;
+    const added = new MemoryPeer(this, peer, { clock, random, handlers: this.handlers, events: this.peerEvents() });
+    this.peers.set(peer.id, added);
     added.start();
-  }
-
-  #refusalOf(hello: MemoryHello): RefusalReason | undefined {
-    if (hello.clusterId !== this.options.clusterId) return 'wrong-cluster';
-    if (hello.nodeId === this.nodeId) return 'self';
-    if (hello.meantNodeId !== this.nodeId) return 'wrong-node';
-    return undefined;
-  }
-
-  #sortedPeers(): readonly MemoryPeer[] {
-    return [...this.#peers.values()].sort((one, other) => one.id - other.id);
-  }
-
-  #countDrop(cause: 'unknown-peer' | 'stopped'): SendResult {
-    this.#sendDrops[cause]++;
-    return cause;
-  }
-
-  #checkChannel(channel: AnyChannel): void {
-    if (!this.#channels.has(channel) && findOriginal(this.#channels, channel) === undefined)
-      throw unknownChannel(channel);
   }
 }
