@@ -74,7 +74,7 @@ for (const [name, content] of generate()) {
   const file = join(generatedDirectory, name);
   if (!isCheck) writeFileSync(file, content);
   else if (readFileSync(file, 'utf8') !== content) {
-    console.error(`${file} is not what the schemas give: run \`pnpm --filter @streambus/codec generate\``);
+    console.error(`${file} is not what the schemas give: run \`npm run generate --prefix packages/codec\``);
     process.exitCode = 1;
   }
 }
