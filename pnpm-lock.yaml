@@ -1573,9 +1573,6 @@ importers:
       '@streambus/runtime':
         specifier: workspace:^
         version: link:../../../packages/runtime
-      '@streambus/transport':
-        specifier: workspace:^
-        version: link:../../../packages/transport
       kafkajs:
         specifier: ^2.2.4
         version: 2.2.4(patch_hash=4c47d16cfae266309294a47d7a9ea95f834efe9176f0ccd59daffbfe95412064)
@@ -1945,6 +1942,9 @@ importers:
 
   testing/libraries/broker:
     dependencies:
+      '@streambus-testing/processes':
+        specifier: workspace:*
+        version: link:../processes
       '@streambus/kafka':
         specifier: workspace:^
         version: link:../../../packages/kafka

@@ -1,6 +1,6 @@
 import { OptionError } from './src/options.ts';
 
-/** `pnpm bench NAME [options]`: runs one benchmark. */
+/** `npm run bench -- NAME [options]`: runs one benchmark. */
 const benchmarks: Readonly<Record<string, () => Promise<unknown>>> = {
   backup: () => import('./backup/bench.ts'),
   broker: () => import('./broker/bench.ts'),

@@ -1,8 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { type AddressInfo, connect, createServer } from 'node:net';
 import { isWindows } from '@streambus/runtime';
-import { runCommand, useBroker } from '@streambus-testing/broker';
+import { runCommand, startTcpProxy, useBroker } from '@streambus-testing/broker';
 import { beforeEach, expect, it } from 'vitest';
 
 const test = useBroker({ config: { authorizerClassName: 'StandardAuthorizer', superUsers: 'User:ANONYMOUS' } });
@@ -82,17 +80,13 @@ it.each([
 ])('prints how to undo a removal whose response is lost, and that %s', async (_, code, hasOtherAddress) => {
   const { bootstrap } = test.broker;
   let responsesWithAcls = 0;
-  await using proxy = createServer((client) => {
-    const broker = connect(Number(bootstrap.split(':').at(-1)), '127.0.0.1');
-    client.on('error', () => broker.destroy()).pipe(broker);
-    broker.on('data', (bytes) => {
+  using proxy = await startTcpProxy(test.broker.kafkaAddress.port, {
+    onResponse(bytes, client) {
       // The first such response is the listing.
       if (bytes.includes('User:ann') && ++responsesWithAcls === 2) client.end();
-      else client.write(bytes);
-    });
+    },
   });
-  await once(proxy.listen(0, '127.0.0.1'), 'listening');
-  const addresses = `127.0.0.1:${(proxy.address() as AddressInfo).port}${hasOtherAddress ? `,${bootstrap}` : ''}`;
+  const addresses = `127.0.0.1:${proxy.port}${hasOtherAddress ? `,${bootstrap}` : ''}`;
   const stderr = expect.stringMatching(/to undo this.*User:ann --deny read.*User:ann --allow write/s);
   expect(await runCommand(['acls', 'remove', 'ann', '--bootstrap', addresses])).toMatchObject({ code, stderr });
   expect(await list()).toHaveLength(2);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { forwardProgrammingErrors } from '@streambus/runtime/testing';
-import { type Ended, runCommand } from '@streambus-testing/broker';
+import { type Ended, runCommand, watchChild } from '@streambus-testing/broker';
 
 export { freePort } from '@streambus/runtime/node';
 export { type Ended, makeDirectory } from '@streambus-testing/broker';
@@ -39,10 +39,7 @@ export function startCli(args: readonly string[], options: CliOptions = {}): Cli
     ...(options.cwd === undefined ? {} : { cwd: options.cwd }),
     stdio: ['pipe', 'pipe', 'pipe'],
   });
-  // What is interrupted leaves no broker behind.
-  const killWithUs = (): boolean => child.kill('SIGKILL');
-  process.once('exit', killWithUs);
-  child.once('exit', () => process.off('exit', killWithUs));
+  const { kill } = watchChild(child);
   const written = { stdout: '', stderr: '' };
   const listeners = new Set<() => void>();
   for (const name of ['stdout', 'stderr'] as const) {
@@ -77,7 +74,7 @@ export function startCli(args: readonly string[], options: CliOptions = {}): Cli
       }),
     ended,
     async [Symbol.asyncDispose]() {
-      if (child.exitCode === null && child.signalCode === null) child.kill('SIGKILL');
+      await kill();
       await ended;
     },
   };

@@ -73,7 +73,7 @@ export class KvProcess {
   }
 
   /** @returns its exit code; null when it was killed */
-  end(signal: 'SIGKILL' | 'SIGTERM'): Promise<number | null> {
+  kill(signal: 'SIGKILL' | 'SIGTERM' = 'SIGKILL'): Promise<number | null> {
     this.lives = false;
     return this.#child.kill(signal);
   }

@@ -1,46 +1,29 @@
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readdir, readFile } from 'node:fs/promises';
+import { ProcessCluster } from '@streambus-testing/processes';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { KvProcess } from './kv-process.ts';
 
 const ids = [1, 2, 3];
 
-/** Loopback addresses that nothing else uses: Linux has 16 million. */
-const network = `127.${2 + ((process.pid >>> 8) % 250)}.${process.pid & 0xff}`;
-
 describe('three processes', () => {
-  const nodes = new Map<number, KvProcess>();
-  let directory: string;
-
-  const node = (id: number): KvProcess => {
-    const found = nodes.get(id);
-    if (found === undefined) throw new Error(`there is no node ${id}`);
-    return found;
-  };
-  const living = (): readonly KvProcess[] => [...nodes.values()].filter(({ lives }) => lives);
+  const cluster = new ProcessCluster<KvProcess>();
+  const node = (id: number): KvProcess => cluster.node(id);
+  const living = (): readonly KvProcess[] => cluster.processes.filter(({ lives }) => lives);
   const inTurn = (turn: number): KvProcess => living()[turn % living().length] as KvProcess;
 
   async function start(id: number, options: { readonly KV_JOIN?: string } = {}): Promise<void> {
     const started = await KvProcess.start({
       KV_ID: `${id}`,
-      KV_MEMBERS: ids.map((member) => `${network}.${member}:7001`).join(),
-      KV_HTTP: `${network}.${id}:8001`,
-      KV_DATA: join(directory, `${id}`),
+      KV_MEMBERS: ids.map((member) => cluster.addressOf(member)).join(),
+      KV_HTTP: `${cluster.peerOf(id).address.host}:8001`,
+      KV_DATA: cluster.directoryOf(id),
       ...options,
     });
-    nodes.set(id, started);
+    cluster.add(id, started);
   }
 
-  beforeAll(async () => {
-    directory = await mkdtemp(join(tmpdir(), 'replicated-kv-'));
-    await Promise.all(ids.map((id) => start(id)));
-  });
-
-  afterAll(async () => {
-    await Promise.all(living().map((one) => one.end('SIGKILL')));
-    await rm(directory, { recursive: true });
-  });
+  beforeAll(() => Promise.all(ids.map((id) => start(id))));
+  afterAll(() => cluster[Symbol.asyncDispose]());
 
   it('what is written through one node is read through each of them', async () => {
     for (const { id } of living()) {
@@ -87,7 +70,7 @@ describe('three processes', () => {
         const reader = inTurn(writer + number);
         const seen = await reader.get(`/keys/${key}`).catch(() => undefined);
         if (reader.lives) expect(seen?.body).toBe(`${number}`);
-        if (writer === 0 && number === 10) await node(leader).end('SIGKILL');
+        if (writer === 0 && number === 10) await node(leader).kill();
       }
     };
     await Promise.all(Array.from({ length: 6 }, (_, writer) => write(writer)));
@@ -106,7 +89,7 @@ describe('three processes', () => {
 
   it('a fourth node joins and becomes a voter, and one that is removed ends', async () => {
     await node(1).put('orders', 'before the fourth');
-    const address = `${network}.4:7001`;
+    const address = cluster.addressOf(4);
     expect(await node(1).add(4, address)).toMatchObject({ status: 200 });
     await start(4, { KV_JOIN: address });
     expect(await node(4).get('/keys/orders')).toMatchObject({ body: 'before the fourth' });
@@ -118,7 +101,7 @@ describe('three processes', () => {
   });
 
   it('shut down cleanly on SIGTERM', async () => {
-    expect(await Promise.all(living().map((one) => one.end('SIGTERM')))).toEqual([0, 0, 0]);
+    expect(await Promise.all(living().map((one) => one.kill('SIGTERM')))).toEqual([0, 0, 0]);
   });
 });
 

@@ -2,7 +2,7 @@
  * Three processes under load on this machine's disk: how long a first leader takes, and how long it takes from the loss of a leader to the
  * next response.
  *
- *     pnpm --filter @streambus/raft-node failover [--rounds 50] [--loss kill | freeze] [--clients 4]
+ *     npm run failover --prefix packages/raft-node -- [--rounds 50] [--loss kill | freeze] [--clients 4]
  *
  * A round that misses the aim is printed with what the nodes told.
  */
@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { failOver, type LeaderLoss } from '../test/processes/failover.ts';
 import { findFaults } from '../test/processes/faults.ts';
 import { measureFirstLeader } from '../test/processes/first-leader.ts';
-import { ProcessCluster } from '../test/processes/process-cluster.ts';
+import { RaftCluster } from '../test/processes/raft-cluster.ts';
 import { type Aim, conclude, summary } from './figures.ts';
 
 /** Two election timeouts of 10 ticks of 100 ms: what silence takes to be told from slowness. */
@@ -32,7 +32,7 @@ if (loss !== 'kill' && loss !== 'freeze') throw new Error(`--loss is ${loss}; it
 const clients = Number(values.clients);
 const aim = aims[loss];
 
-await using cluster = await ProcessCluster.spawn();
+await using cluster = await RaftCluster.spawn();
 const { leaderMs, leadership } = await measureFirstLeader(cluster);
 console.log(`node ${leadership.leader} leads ${leaderMs.toFixed(0)} ms after the nodes were started (aim 500)`);
 await cluster.load(clients);

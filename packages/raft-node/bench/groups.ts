@@ -1,7 +1,7 @@
 /**
  * Many Raft groups on three nodes in one process: what they cost while nobody uses them.
  *
- *     pnpm --filter @streambus/raft-node groups [--groups 100] [--tick-ms 100] [--seconds 10]
+ *     npm run groups --prefix packages/raft-node -- [--groups 100] [--tick-ms 100] [--seconds 10]
  */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -2,7 +2,7 @@
  * Three processes that take millions of proposals, many at a time, with snapshots on: whether anything is left of them in memory, among the
  * open files or on the disk.
  *
- *     pnpm --filter @streambus/raft-node memory [--proposals 10000000] [--clients 256] [--samples 50]
+ *     npm run memory --prefix packages/raft-node -- [--proposals 10000000] [--clients 256] [--samples 50]
  *
  * A process is measured after a snapshot and a full collection. What counts is the trend of what is left then, from the second tenth of the run
  * on, per proposal. The least that something can leave behind of every proposal is one slot of 8 bytes, in an array or as a field; what is left
@@ -14,7 +14,7 @@ import { parseArgs } from 'node:util';
 import { findFaults } from '../test/processes/faults.ts';
 import type { Holdings } from '../test/processes/holdings.ts';
 import { growthOf, type NodeSamples, sampleUnderLoad } from '../test/processes/memory-run.ts';
-import { ProcessCluster } from '../test/processes/process-cluster.ts';
+import { RaftCluster } from '../test/processes/raft-cluster.ts';
 import { conclude } from './figures.ts';
 
 const maxBytesPerProposal = 1;
@@ -33,7 +33,7 @@ const { values } = parseArgs({
 });
 const mebibyte = 1024 * 1024;
 
-await using cluster = await ProcessCluster.start({ flags: ['--expose-gc'] });
+await using cluster = await RaftCluster.start({ flags: ['--expose-gc'] });
 await cluster.load(Number(values.clients));
 const before = await cluster.leadership();
 const startMs = performance.now();

@@ -2,7 +2,7 @@
  * How long a killed node takes to start again, in a new process, on the log that it has left: until it takes part, until its state machine has
  * everything, and on what the time goes.
  *
- *     pnpm --filter @streambus/raft-node recovery [--entries 100000] [--bytes 100] [--rounds 5]
+ *     npm run recovery --prefix packages/raft-node -- [--entries 100000] [--bytes 100] [--rounds 5]
  *
  * Aim: less than a second from `start()` until it takes part.
  */

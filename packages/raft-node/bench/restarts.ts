@@ -1,12 +1,12 @@
 /**
  * Three processes under load: followers are killed and restarted, one after the other. The leader has to stay.
  *
- *     pnpm --filter @streambus/raft-node restarts [--rounds 50] [--clients 4]
+ *     npm run restarts --prefix packages/raft-node -- [--rounds 50] [--clients 4]
  */
 import { parseArgs } from 'node:util';
 import { restartFollower } from '../test/processes/failover.ts';
 import { findFaults } from '../test/processes/faults.ts';
-import { ProcessCluster } from '../test/processes/process-cluster.ts';
+import { RaftCluster } from '../test/processes/raft-cluster.ts';
 import { conclude } from './figures.ts';
 
 const { values } = parseArgs({
@@ -14,7 +14,7 @@ const { values } = parseArgs({
 });
 const clients = Number(values.clients);
 
-await using cluster = await ProcessCluster.start();
+await using cluster = await RaftCluster.start();
 await cluster.load(clients);
 const before = await cluster.leadership();
 let elections = 0;

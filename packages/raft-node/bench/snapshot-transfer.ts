@@ -2,7 +2,7 @@
  * A large snapshot to a new learner over sockets and this machine's disk, while clients write: how long it takes, and what it does to the
  * clients; and the same with its receiver killed half-way.
  *
- *     pnpm --filter @streambus/raft-node snapshot-transfer [--mebibytes 1024] [--clients 64]
+ *     npm run snapshot-transfer --prefix packages/raft-node -- [--mebibytes 1024] [--clients 64]
  *
  * Aim: p99 of the clients at most twice what it is without, and no election.
  */
@@ -23,7 +23,7 @@ const stateBytes = Number(values.mebibytes) * mebibyte;
 const clients = Number(values.clients);
 const learner = 4;
 
-await using cluster = await SnapshotProcesses.create(4, 3);
+await using cluster = new SnapshotProcesses(4);
 for (const id of [1, 2, 3]) await cluster.start(id);
 const leader = cluster.node(await cluster.leader([1, 2, 3]));
 await leader.call('fill', 0, stateBytes / chunkBytes);

@@ -2,11 +2,11 @@
  * Three processes under load, whose event loops are blocked at random, about half of the time. No process is silent for as long as an
  * election timeout, so nobody has a cause to elect another leader.
  *
- *     pnpm --filter @streambus/raft-node stalls [--minutes 10] [--max-stall-ms 800] [--clients 4] [--seed 1]
+ *     npm run stalls --prefix packages/raft-node -- [--minutes 10] [--max-stall-ms 800] [--clients 4] [--seed 1]
  */
 import { parseArgs } from 'node:util';
 import { findFaults } from '../test/processes/faults.ts';
-import { ProcessCluster } from '../test/processes/process-cluster.ts';
+import { RaftCluster } from '../test/processes/raft-cluster.ts';
 import { stallEventLoops } from '../test/processes/stalled-load.ts';
 import { conclude } from './figures.ts';
 
@@ -19,7 +19,7 @@ const { values } = parseArgs({
   },
 });
 
-await using cluster = await ProcessCluster.start();
+await using cluster = await RaftCluster.start();
 await cluster.load(Number(values.clients));
 const { before, after, stalls, longestStallMs, hadCause, campaigns, timeline } = await stallEventLoops(cluster, {
   forMs: Number(values.minutes) * 60_000,

@@ -1,5 +1,5 @@
 // Measures a store with many keys on the real disk: memory per key, and the turns of the event loop during a snapshot,
-// an export and a restore. Run it with `pnpm store-size [KEYS]`.
+// an export and a restore. Run it with `npm run store-size --prefix packages/raft-node -- [KEYS]`.
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

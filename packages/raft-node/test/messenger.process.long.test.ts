@@ -1,7 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { ObservedProcess, uniqueLoopbackHost } from '@streambus-testing/processes';
+import { ObservedProcess, ProcessCluster } from '@streambus-testing/processes';
 import { expect, it } from 'vitest';
 import type { CallingEvent, Commands } from './messenger/calling-program.ts';
 
@@ -12,19 +9,12 @@ const lost = 'MESSENGER_DISCONNECTED unknown';
 type NodeProcess = ObservedProcess<Commands, CallingEvent>;
 
 it('of 2,000 concurrent calls per node none hangs through kills and full queues, and Raft holds no election', async () => {
-  await using stack = new AsyncDisposableStack();
-  const directory = await mkdtemp(join(tmpdir(), 'streambus-messenger-'));
-  stack.defer(() => rm(directory, { recursive: true, force: true }));
-  const peers = Object.fromEntries(ids.map((id) => [id, `${uniqueLoopbackHost()}:7000`]));
-  const processes = new Map<number, NodeProcess>();
-  const node = (id: number): NodeProcess => processes.get(id) as NodeProcess;
+  await using cluster = new ProcessCluster<NodeProcess>();
+  const peers = Object.fromEntries(ids.map((id) => [id, cluster.addressOf(id)]));
+  const node = (id: number): NodeProcess => cluster.node(id);
   const others = (id: number): number[] => ids.filter((other) => other !== id);
-  const start = async (id: number): Promise<void> => {
-    const started: NodeProcess = new ObservedProcess(program, `node ${id}`);
-    stack.defer(() => started.kill());
-    processes.set(id, started);
-    await started.call('start', id, peers, join(directory, `${id}`));
-  };
+  const start = (id: number): Promise<void> =>
+    cluster.add(id, new ObservedProcess(program, `node ${id}`)).call('start', id, peers, cluster.directoryOf(id));
   const each = <Result>(call: (id: number) => Promise<Result>): Promise<Result[]> => Promise.all(ids.map(call));
   await each(start);
   await each((id) => node(id).call('leadership'));

@@ -10,7 +10,7 @@ const raft = { snapshotAfterEntries: 400, electionTimeoutTicks: 100 };
 
 describe('a snapshot between processes', () => {
   it(`of ${stateBytes / mebibyte} MiB, whose receiver is killed half-way, goes on where it was, and gives the same state`, async () => {
-    await using cluster = await SnapshotProcesses.create(3, 3);
+    await using cluster = new SnapshotProcesses(3);
     for (const id of [1, 2, 3]) await cluster.start(id, { raft });
     const laggard = 1 + ((await cluster.leader([1, 2, 3])) % 3);
     cluster.node(laggard).signal('SIGKILL');

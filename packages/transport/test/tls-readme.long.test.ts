@@ -1,11 +1,10 @@
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { TlsCredentials } from '@streambus/runtime';
+import { startTcpProxy, watchChild } from '@streambus-testing/processes';
 import { expect, it } from 'vitest';
-import { TcpProxy } from './tls/tcp-proxy.ts';
 import { ca, describe, nowhere, startTlsNode, until, watchingTls } from './tls/tls-node.ts';
 
 const here = new URL('.', import.meta.url).pathname;
@@ -37,14 +36,11 @@ it('the TLS example in README.md connects, reloads valid credentials, and keeps 
   await writeCredentials(directory, first);
   const two = stack.use(await startTlsNode({ nodeId: 2, clusterId: 'orders', tlsPort }));
   two.transport.setPeers([{ id: 1, address: nowhere }]);
-  const proxy = stack.use(await TcpProxy.start(two.port));
+  const proxy = stack.use(await startTcpProxy(two.port));
 
   const parameters = ['--conditions=@streambus/source', 'broker.ts', '0', String(proxy.address.port)];
   const child = spawn(process.execPath, parameters, { cwd: directory, stdio: ['ignore', 'pipe', 'inherit'] });
-  stack.defer(async () => {
-    child.kill('SIGKILL');
-    if (child.exitCode === null && child.signalCode === null) await once(child, 'exit');
-  });
+  stack.defer(watchChild(child).kill);
   const printed: string[] = [];
   createInterface(child.stdout).on('line', (line) => {
     if (!line.startsWith('node 1 listens')) printed.push(line);

@@ -7,7 +7,7 @@ import { readNumber, readParts } from '../src/options.ts';
 
 const parts = ['restore', 'cost', 'old-records'] as const;
 
-/** How long a restore takes, what a bucket costs, and what a producer notices of old records: `pnpm bench backup --only restore --gigabytes 10`. */
+/** How long a restore takes, what a bucket costs, and what a producer notices of old records: `npm run bench -- backup --only restore --gigabytes 10`. */
 const { values } = parseArgs({
   options: {
     only: { type: 'string' },

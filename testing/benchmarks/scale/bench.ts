@@ -10,7 +10,7 @@ import { printMetadata } from '../src/scale/metadata.ts';
 import { printPartitions } from '../src/scale/partitions.ts';
 import { printUsers } from '../src/scale/users.ts';
 
-/** What more of one thing costs: `pnpm bench scale KIND --sizes 10,100`. */
+/** What more of one thing costs: `npm run bench -- scale KIND --sizes 10,100`. */
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {

@@ -1,6 +1,4 @@
-import { once } from 'node:events';
-import { type AddressInfo, connect, createServer } from 'node:net';
-import { connectClient, createTopic, runCommand, useBroker } from '@streambus-testing/broker';
+import { connectClient, createTopic, runCommand, startTcpProxy, useBroker } from '@streambus-testing/broker';
 import { expect, it } from 'vitest';
 import { mirrorCalls } from './mirror-calls.ts';
 
@@ -34,20 +32,13 @@ it('warns about named topics that are internal or absent, and copies the others'
 
 it('says that the mirror may exist if the response to a creation is lost', async () => {
   const name = 'lost-response';
-  const { hostname, port } = new URL(`tcp://${target.broker.bootstrap}`);
-  let hasDropped = false;
-  await using relay = createServer((client) => {
-    const broker = connect(Number(port), hostname);
-    client.on('error', () => broker.destroy()).pipe(broker);
-    broker.on('error', () => client.destroy());
-    broker.on('data', (bytes) => {
-      if (hasDropped || !bytes.includes(name)) return void client.write(bytes);
-      hasDropped = true;
-      client.end();
-    });
+  let responsesWithName = 0;
+  using proxy = await startTcpProxy(target.broker.kafkaAddress.port, {
+    onResponse(bytes, client) {
+      if (bytes.includes(name) && ++responsesWithName === 1) client.end();
+    },
   });
-  await once(relay.listen(0, '127.0.0.1'), 'listening');
-  const environment = { STREAMBUS_BOOTSTRAP: `127.0.0.1:${(relay.address() as AddressInfo).port}` };
+  const environment = { STREAMBUS_BOOTSTRAP: `127.0.0.1:${proxy.port}` };
   const args = ['mirror', 'create', name, '--from', source.broker.bootstrap, '--topics', 'back*', '--truncate'];
   expect(await runCommand(args, { environment, input: '' })).toMatchObject({
     code: 1,

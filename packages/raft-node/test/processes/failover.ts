@@ -2,7 +2,7 @@ import { setTimeout as elapse } from 'node:timers/promises';
 import { machineMs, type Timed } from '@streambus-testing/processes';
 import type { NodeProcess } from './node-process.ts';
 import type { ProcessEvent } from './node-program.ts';
-import type { Leadership, ProcessCluster } from './process-cluster.ts';
+import type { Leadership, RaftCluster } from './raft-cluster.ts';
 
 /** How a leader is lost: its process ends as in a crash, or it stays and does not run. */
 export type LeaderLoss = 'kill' | 'freeze';
@@ -21,7 +21,7 @@ export interface Failover {
 const steadyMs = 700;
 
 /** Takes a cluster under load its leader, and gives it back when the others have gone on. */
-export async function failOver(cluster: ProcessCluster, loss: LeaderLoss, clients: number): Promise<Failover> {
+export async function failOver(cluster: RaftCluster, loss: LeaderLoss, clients: number): Promise<Failover> {
   await elapse(steadyMs);
   const { leader, term } = await cluster.leadership();
   const lost = cluster.node(leader);
@@ -41,7 +41,7 @@ export async function failOver(cluster: ProcessCluster, loss: LeaderLoss, client
 }
 
 /** Kills a follower under load, and starts it again. @returns who leads then */
-export async function restartFollower(cluster: ProcessCluster, clients: number): Promise<Leadership> {
+export async function restartFollower(cluster: RaftCluster, clients: number): Promise<Leadership> {
   const { leader } = await cluster.leadership();
   // Now this one, now that one.
   const [follower] = cluster.others(leader).toSorted((one, other) => one.restarts - other.restarts);
@@ -51,7 +51,7 @@ export async function restartFollower(cluster: ProcessCluster, clients: number):
 }
 
 /** Starts a killed node with clients of its own, and waits until the first of these has a response. */
-async function revive(cluster: ProcessCluster, id: number, clients: number): Promise<void> {
+async function revive(cluster: RaftCluster, id: number, clients: number): Promise<void> {
   await cluster.node(id).kill();
   const node = await cluster.restart(id);
   await cluster.load(clients, [node]);

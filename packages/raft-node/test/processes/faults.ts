@@ -1,12 +1,12 @@
 import type { LedgerContent } from './ledger.ts';
-import type { ProcessCluster } from './process-cluster.ts';
+import type { RaftCluster } from './raft-cluster.ts';
 
 /**
  * Ends the load, and holds what every node has applied against what clients were told and against the other nodes.
  *
  * @returns what is wrong, in words: nothing, if all is well
  */
-export async function findFaults(cluster: ProcessCluster): Promise<readonly string[]> {
+export async function findFaults(cluster: RaftCluster): Promise<readonly string[]> {
   await cluster.endLoad();
   const ledgers = await cluster.ledgers();
   const [first] = ledgers;

@@ -1,4 +1,4 @@
-import type { Leadership, ProcessCluster } from './process-cluster.ts';
+import type { Leadership, RaftCluster } from './raft-cluster.ts';
 
 /** How a cluster began. */
 export interface FirstLeader {
@@ -8,7 +8,7 @@ export interface FirstLeader {
 }
 
 /** Starts the nodes of processes that have none yet. */
-export async function measureFirstLeader(cluster: ProcessCluster): Promise<FirstLeader> {
+export async function measureFirstLeader(cluster: RaftCluster): Promise<FirstLeader> {
   const startedMs = await cluster.startAll();
   const leadership = await cluster.leadership();
   const learntMs = cluster.living.map(({ events }) => events.findLast(({ type }) => type === 'leader')?.atMs ?? 0);

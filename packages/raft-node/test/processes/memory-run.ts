@@ -2,7 +2,7 @@ import { setTimeout as elapse } from 'node:timers/promises';
 import { growthPerProposal } from './growth.ts';
 import type { Holdings } from './holdings.ts';
 import type { NodeProcess } from './node-process.ts';
-import type { ProcessCluster } from './process-cluster.ts';
+import type { RaftCluster } from './raft-cluster.ts';
 
 /** What a node held on to while proposals were made. */
 export interface NodeSamples {
@@ -26,7 +26,7 @@ const pollMs = 50;
  * log that is waiting for the next one, which comes and goes, is not in the figures.
  */
 export async function sampleUnderLoad(
-  cluster: ProcessCluster,
+  cluster: RaftCluster,
   run: {
     readonly entries: number;
     readonly samples: number;

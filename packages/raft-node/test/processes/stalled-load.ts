@@ -1,7 +1,7 @@
 import { setTimeout as elapse } from 'node:timers/promises';
 import { machineMs } from '@streambus-testing/processes';
 import { timelineOf } from './failover.ts';
-import type { Leadership, ProcessCluster } from './process-cluster.ts';
+import type { Leadership, RaftCluster } from './raft-cluster.ts';
 
 /** What a cluster did while its event loops were blocked now and then. */
 export interface StalledLoad {
@@ -22,7 +22,7 @@ const causeMs = 900;
 
 /** Blocks the event loops of all processes at random for a while. The load goes on. */
 export async function stallEventLoops(
-  cluster: ProcessCluster,
+  cluster: RaftCluster,
   options: { readonly forMs: number; readonly maxStallMs: number; readonly seed: number },
 ): Promise<StalledLoad> {
   const before = await cluster.leadership();

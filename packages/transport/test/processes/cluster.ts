@@ -1,6 +1,6 @@
 import type { Peer } from '@streambus/transport';
 import type { Namespaces } from '@streambus-testing/namespaces';
-import { ObservedProcess, uniqueLoopbackHost } from '@streambus-testing/processes';
+import { ObservedProcess, ProcessCluster } from '@streambus-testing/processes';
 import { longTimeouts } from '../support/long-timeouts.ts';
 import type { Commands, ProcessEvent, ProcessTransportOptions } from './transport-process.ts';
 
@@ -11,7 +11,7 @@ export class TransportProcess extends ObservedProcess<Commands, ProcessEvent> {
   readonly id: number;
 
   constructor(id: number, namespace: string | undefined) {
-    super(program, `node ${id}`, namespace === undefined ? {} : { namespace });
+    super(program, `node ${id}`, { namespace });
     this.id = id;
   }
 
@@ -21,33 +21,24 @@ export class TransportProcess extends ObservedProcess<Commands, ProcessEvent> {
   }
 }
 
-/** Nodes with the ids from 1 on, on loopback or each in its network namespace. Disposal kills them. */
-export class Cluster implements AsyncDisposable {
+/** Nodes with the ids from 1 on, on loopback or each in its network namespace. */
+export class Cluster extends ProcessCluster<TransportProcess> {
   readonly peers: readonly Peer[];
-  readonly #namespaces: Namespaces | undefined;
-  readonly #processes: TransportProcess[] = [];
 
   constructor(network: number | Namespaces) {
-    if (typeof network === 'number') {
-      const address = () => ({ host: uniqueLoopbackHost(), port: 7000 });
-      this.peers = Array.from({ length: network }, (_, index) => ({ id: index + 1, address: address() }));
-    } else {
-      this.peers = network.peers;
-      this.#namespaces = network;
-    }
+    const isLoopback = typeof network === 'number';
+    super(isLoopback ? {} : { network });
+    this.peers = isLoopback ? Array.from({ length: network }, (_, index) => this.peerOf(index + 1)) : network.peers;
   }
 
   /** Starts the process of a node, without a transport. */
   spawn(id: number): TransportProcess {
-    const node = new TransportProcess(id, this.#namespaces?.nameOf(id));
-    this.#processes.push(node);
-    return node;
+    return this.add(id, new TransportProcess(id, this.namespaceOf(id)));
   }
 
   optionsOf(nodeId: number): ProcessTransportOptions {
-    const listen = this.peers[nodeId - 1]?.address;
-    if (listen === undefined) throw new Error(`there is no node ${nodeId}`);
-    const plaintext = this.#namespaces && { plaintext: 'anywhere-without-encryption' as const };
+    const listen = this.peerOf(nodeId).address;
+    const plaintext = this.namespaceOf(nodeId) !== undefined && { plaintext: 'anywhere-without-encryption' as const };
     const { peers } = this;
     return { clusterId: 'processes', nodeId, listen, peers, maxBackoffMs: 200, ...longTimeouts, ...plaintext };
   }
@@ -65,9 +56,5 @@ export class Cluster implements AsyncDisposable {
     const first = await this.start(id, options);
     await Promise.all([first.about(other.id, 'up'), other.about(id, 'up')]);
     return [first, other] as const;
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all(this.#processes.map((node) => node.kill()));
   }
 }

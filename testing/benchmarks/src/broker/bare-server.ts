@@ -1,6 +1,5 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
+import { startLineProcess } from '@streambus-testing/harness';
 
 const script = fileURLToPath(new URL('../../peers/bare-server.ts', import.meta.url));
 
@@ -12,17 +11,11 @@ export interface BareServer extends AsyncDisposable {
 
 /** Starts the bare server; see its file for the parameters. */
 export async function startBareServer(parameters: readonly (string | number)[]): Promise<BareServer> {
-  const child = spawn(process.execPath, [script, ...parameters.map(String)], { stdio: ['pipe', 'pipe', 'inherit'] });
-  const ended = once(child, 'exit');
-  const line = once(child.stdout.setEncoding('utf8'), 'data') as Promise<[string]>;
-  const first = await Promise.race([line, ended.then(() => undefined)]);
-  if (first === undefined) throw new Error('the bare server ended before it was ready');
+  const server = startLineProcess(process.execPath, [script, ...parameters.map(String)]);
+  await server.until('the bare server listens', (lines) => lines.length > 0);
   return {
-    port: Number(first[0]),
-    pid: child.pid ?? -1,
-    async [Symbol.asyncDispose]() {
-      child.stdin.end();
-      await ended;
-    },
+    port: Number(server.lines[0]),
+    pid: server.pid,
+    [Symbol.asyncDispose]: async () => void (await server.end()),
   };
 }

@@ -1,10 +1,9 @@
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { createFrameCutter, readCommonRequestHeader } from '@streambus/kafka';
-import { freePort, ignoreKafkajsTimerWarning } from '@streambus-testing/harness';
+import { freePort, ignoreKafkajsTimerWarning, startLineProcess } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { startBroker } from 'streambus';
 import { beforeAll, expect, it } from 'vitest';
@@ -20,12 +19,11 @@ async function startProxy(port: number, brokerPort: number): Promise<AsyncDispos
   // Beside this test, so that it finds @streambus/kafka.
   await writeFile(programFile, /```ts\n([\s\S]*?)```/.exec(section)?.[1] ?? expect.unreachable());
   const parameters = ['--conditions=@streambus/source', programFile, `${port}`, '127.0.0.1', `${brokerPort}`];
-  const child = spawn(process.execPath, parameters, { stdio: ['ignore', 'pipe', 'inherit'] });
-  expect(`${await once(child.stdout, 'data')}`).toContain(`forwarding port ${port}`);
+  const child = startLineProcess(process.execPath, parameters);
+  await child.until('it listens', ([first = '']) => first.includes(`forwarding port ${port}`));
   return {
     async [Symbol.asyncDispose]() {
-      child.kill();
-      await once(child, 'exit');
+      await child.kill('SIGTERM');
       await rm(programFile);
     },
   };

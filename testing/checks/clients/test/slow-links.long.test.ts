@@ -1,9 +1,9 @@
 import { type Cluster, connect, ShareConsumer } from '@streambus/client';
 import {
-  freePort,
   makeTemporaryDirectory,
   runStreambus,
   startBrokerProcess,
+  startBrokerProcesses,
   startTcpProxy,
 } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
@@ -33,23 +33,9 @@ async function startSlowStore(): Promise<string> {
 
 /** Starts three brokers with default timeouts, which reach each other through proxies. */
 async function startSlowBrokers(): Promise<string> {
-  const nodes = [];
-  for (const id of [0, 1, 2]) {
-    const port = await freePort();
-    const proxy = resources.use(await startTcpProxy(port, { delayMs: linkDelayMs }));
-    nodes.push({ id, listen: `127.0.0.1:${port}`, advertise: `127.0.0.1:${proxy.port}` });
-  }
-  const common = [
-    `peers=${nodes.map(({ id, advertise }) => `${id}@${advertise}`).join(',')}`,
-    'default.replication.factor=3',
-    `backup.location=${location}`,
-  ];
-  const starts = nodes.map(async ({ id, listen, advertise }) => {
-    const settings = [...common, `node.id=${id}`, `peer.listen=${listen}`, `peer.advertise=${advertise}`];
-    return resources.use(await startBrokerProcess({ dataDir: `${directory}/broker-${id}`, settings, environment }));
-  });
-  await Promise.allSettled(starts);
-  return (await Promise.all(starts)).map((broker) => broker.bootstrap).join(',');
+  const settings = ['default.replication.factor=3', `backup.location=${location}`];
+  const brokers = await startBrokerProcesses({ dataDir: directory, firstId: 0, linkDelayMs, settings, environment });
+  return resources.use(brokers).bootstrap;
 }
 
 beforeAll(async () => {

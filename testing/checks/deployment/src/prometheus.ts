@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { freePort } from '@streambus-testing/harness';
+import { freePort, watchChild } from '@streambus-testing/harness';
 import { startMetricsRelay } from './metrics-relay.ts';
 
 /** A result of a query: the labels of a series, and its value. */
@@ -53,11 +53,7 @@ export async function startPrometheus(
     ],
     { stdio: 'ignore' },
   );
-  const ended = new Promise((resolve) => child.once('close', resolve));
-  cleanup.defer(async () => {
-    child.kill('SIGKILL');
-    await ended;
-  });
+  cleanup.defer(watchChild(child).kill);
   const ask = async <Data>(path: string): Promise<Data> => {
     const response = await fetch(`http://127.0.0.1:${port}/api/v1/${path}`);
     const { status, data, error } = (await response.json()) as { status: string; data: Data; error?: string };

@@ -1,11 +1,11 @@
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
-import { connect, createServer, type Socket } from 'node:net';
 import {
   freePort,
   hasProgram,
   makeTemporaryDirectory,
   startBrokerProcess,
   startBrokerProcesses,
+  startTcpProxy,
 } from '@streambus-testing/harness';
 import { describe, expect, it } from 'vitest';
 import { buildUnderTest, runCommand, watchAlerts } from '../src/index.ts';
@@ -15,33 +15,6 @@ const settings = ['offsets.topic.num.partitions=1'];
 
 async function succeed(bootstrap: string, line: string, input = ''): Promise<void> {
   expect(await runCommand(bootstrap, line, { input }), line).toMatchObject({ code: 0 });
-}
-
-/** Forwards connections from one local port to another, unless it is cut. */
-async function startLink() {
-  const [port, targetPort] = [await freePort(), await freePort()];
-  const sockets = new Set<Socket>();
-  let isCut = false;
-  const server = createServer((near) => {
-    if (isCut) return void near.destroy();
-    const far = connect(targetPort, '127.0.0.1');
-    for (const socket of [near, far]) sockets.add(socket.on('error', () => {}));
-    near.pipe(far).pipe(near);
-  }).listen(port, '127.0.0.1');
-  const setCut = (value: boolean): void => {
-    isCut = value;
-    for (const socket of sockets) socket.destroy();
-    sockets.clear();
-  };
-  return {
-    address: `127.0.0.1:${port}`,
-    targetPort,
-    setCut,
-    [Symbol.dispose](): void {
-      setCut(true);
-      server.close();
-    },
-  };
 }
 
 /** Puts a file in the place of a directory. @returns what undoes that */
@@ -60,18 +33,19 @@ describe.skipIf(!hasProgram('prometheus'))(
   () => {
     it('alerts fire when a standby loses its link to one source broker, and when its mirror is paused', async () => {
       await using directory = await makeTemporaryDirectory();
-      using first = await startLink();
-      using second = await startLink();
+      const [firstPort, secondPort] = [await freePort(), await freePort()];
+      using first = await startTcpProxy(firstPort);
+      using second = await startTcpProxy(secondPort);
       await using source = await startBrokerProcesses({
         ...buildUnderTest,
         dataDir: directory.path,
         count: 2,
         settings,
         ownSettings(id, port) {
-          const { address, targetPort } = id === 1 ? first : second;
+          const [proxy, targetPort] = id === 1 ? [first, firstPort] : [second, secondPort];
           return [
             `listeners=IN://127.0.0.1:${port},OUT://127.0.0.1:${targetPort}`,
-            `advertised.listeners=OUT://${address}`,
+            `advertised.listeners=OUT://127.0.0.1:${proxy.port}`,
             'listener.security.protocol.map=IN:PLAINTEXT,OUT:PLAINTEXT',
           ];
         },
@@ -79,17 +53,20 @@ describe.skipIf(!hasProgram('prometheus'))(
       const dataDir = `${directory.path}/standby`;
       await using standby = await startBrokerProcess({ ...buildUnderTest, dataDir, settings });
       await succeed(source.bootstrap, 'topics create orders --partitions 2 --replication-factor 2');
-      await succeed(standby.bootstrap, `mirror create spare --from ${first.address},${second.address} --all`);
+      await succeed(
+        standby.bootstrap,
+        `mirror create spare --from 127.0.0.1:${first.port},127.0.0.1:${second.port} --all`,
+      );
       await expect.poll(() => runCommand(standby.bootstrap, 'mirror status'), polling).toMatchObject({ code: 0 });
       await using prometheus = await watchAlerts([standby]);
       const alerts = ['StreamBusMirrorBehind', 'StreamBusMirrorFailedPartitions'];
       expect((await prometheus.alerts()).filter((name) => alerts.includes(name))).toEqual([]);
 
-      second.setCut(true);
+      second.moveTo(undefined);
       for (const name of alerts) await prometheus.fired(name, { mirror: 'spare' });
       expect(await prometheus.query('streambus_mirror_lag_records')).toEqual([]);
       expect(await runCommand(standby.bootstrap, 'mirror status')).toMatchObject({ code: 1 });
-      second.setCut(false);
+      second.moveTo(secondPort);
       for (const name of alerts) await prometheus.resolved(name);
 
       await succeed(standby.bootstrap, 'mirror pause spare');

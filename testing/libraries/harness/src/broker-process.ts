@@ -1,4 +1,5 @@
-import { type BrokerReady, type SpawnedBroker, spawnBroker } from './spawn-broker.ts';
+import { within } from '@streambus-testing/processes';
+import { spawnBroker } from './spawn-broker.ts';
 
 /** How a broker process is started. */
 export interface BrokerProcessOptions {
@@ -72,16 +73,13 @@ export async function startBrokerProcess(options: BrokerProcessOptions): Promise
       options.onStderr?.(text);
     },
   });
-  const { bootstrap, admin, reportedReadyMs } = await readyWithin(
-    broker,
-    options.readyTimeoutMs ?? 120_000,
-    () => stderr,
-  );
-  const readyMs = performance.now() - spawnedMs;
-  const kill = async (): Promise<void> => {
+  const { kill } = broker;
+  const ready = within(options.readyTimeoutMs ?? 120_000, 'the broker is not ready', broker.ready);
+  const { bootstrap, admin, reportedReadyMs } = await ready.catch((error: Error) => {
     broker.signal('SIGKILL');
-    await broker.ended;
-  };
+    throw new Error(`${error.message}; stderr: ${stderr}`);
+  });
+  const readyMs = performance.now() - spawnedMs;
   return {
     pid: broker.pid,
     bootstrap,
@@ -101,19 +99,4 @@ export async function startBrokerProcess(options: BrokerProcessOptions): Promise
     },
     [Symbol.asyncDispose]: kill,
   };
-}
-
-async function readyWithin(broker: SpawnedBroker, timeoutMs: number, stderr: () => string): Promise<BrokerReady> {
-  const late = Promise.withResolvers<never>();
-  const timer = setTimeout(() => {
-    broker.signal('SIGKILL');
-    late.reject(new Error(`the broker was not ready within ${timeoutMs} ms`));
-  }, timeoutMs);
-  try {
-    return await Promise.race([broker.ready, late.promise]);
-  } catch (thrown) {
-    throw new Error(`${thrown instanceof Error ? thrown.message : thrown}; stderr: ${stderr()}`);
-  } finally {
-    clearTimeout(timer);
-  }
 }

@@ -1,5 +1,5 @@
-import { createNodeNetwork, freePort, nodeClock } from '@streambus/runtime/node';
-import { startSlowLink } from '@streambus/runtime/testing';
+import { freePort } from '@streambus/runtime/node';
+import { ProcessCluster, startTcpProxy } from '@streambus-testing/processes';
 import { type BrokerProcess, startBrokerProcess } from './broker-process.ts';
 
 /** How several brokers are started as one cluster. */
@@ -55,16 +55,22 @@ export async function startBrokerProcesses(options: BrokerProcessesOptions): Pro
   };
   const { firstId = 1, linkDelayMs = 0 } = options;
   const ids = Array.from({ length: count }, (_, index) => firstId + index);
+  await using stack = new AsyncDisposableStack();
+  // Free ports instead of the cluster's addresses: only Linux has more than one loopback address.
   const ports = new Map<number, { readonly kafka: number; readonly peer: number }>();
-  for (const id of ids) ports.set(id, { kafka: await freePort(), peer: await freePort() });
+  const linkSettings = new Map<number, readonly string[]>();
+  for (const id of ids) {
+    const [kafka, listen] = [await freePort(), await freePort()];
+    const peer = linkDelayMs > 0 ? stack.use(await startTcpProxy(listen, { delayMs: linkDelayMs })).port : listen;
+    if (peer !== listen) linkSettings.set(id, [`peer.listen=127.0.0.1:${listen}`, `peer.advertise=127.0.0.1:${peer}`]);
+    ports.set(id, { kafka, peer });
+  }
   const peers = Array.from(ports, ([id, { peer }]) => `${id}@127.0.0.1:${peer}`).join(',');
-  const links = new Map<number, PeerLink>();
-  if (linkDelayMs > 0) for (const [id, { peer }] of ports) links.set(id, await startPeerLink(peer, linkDelayMs));
-  const brokers = new Map<number, BrokerProcess>();
+  const brokers = stack.use(new ProcessCluster<BrokerProcess>());
   const start = async (id: number): Promise<void> => {
     const binary = typeof options.binary === 'function' ? options.binary(id) : options.binary;
     const kafkaPort = ports.get(id)?.kafka ?? 0;
-    const earlier = options.keepsAdminPorts === true ? brokers.get(id) : undefined;
+    const earlier = options.keepsAdminPorts === true && brokers.has(id) ? brokers.node(id) : undefined;
     const broker = await startBrokerProcess({
       adminPort: earlier === undefined ? 0 : Number(new URL(earlier.adminUrl).port),
       dataDir: `${dataDir}/broker-${id}`,
@@ -72,7 +78,7 @@ export async function startBrokerProcesses(options: BrokerProcessesOptions): Pro
       settings: [
         `node.id=${id}`,
         `peers=${peers}`,
-        ...(links.get(id)?.settings ?? []),
+        ...(linkSettings.get(id) ?? []),
         ...settings,
         ...ownSettings(id, kafkaPort),
       ],
@@ -81,44 +87,16 @@ export async function startBrokerProcesses(options: BrokerProcessesOptions): Pro
       ...common,
       ...(binary !== undefined && { binary }),
     });
-    brokers.set(id, broker);
+    brokers.add(id, broker);
   };
-  const end = async (): Promise<void> => {
-    await Promise.all([...brokers.values()].map((broker) => broker.kill()));
-    for (const { link } of links.values()) await link[Symbol.asyncDispose]();
-  };
-  try {
-    await Promise.all(ids.map(start));
-  } catch (thrown) {
-    await end();
-    throw thrown;
-  }
+  await Promise.all(ids.map(start));
+  const resources = stack.move();
   return {
     ids,
     bootstrap: Array.from(ports.values(), ({ kafka }) => `127.0.0.1:${kafka}`).join(','),
     peerAddress: (id) => `127.0.0.1:${ports.get(id)?.peer}`,
-    of(id) {
-      const broker = brokers.get(id);
-      if (broker === undefined) throw new RangeError(`there is no broker ${id}; allowed: ${ids.join(', ')}`);
-      return broker;
-    },
+    of: (id) => brokers.node(id),
     start,
-    [Symbol.asyncDispose]: end,
+    [Symbol.asyncDispose]: () => resources.disposeAsync(),
   };
-}
-
-interface PeerLink {
-  readonly link: AsyncDisposable;
-  /** With these a broker listens behind the link. */
-  readonly settings: readonly string[];
-}
-
-async function startPeerLink(port: number, delayMs: number): Promise<PeerLink> {
-  const host = '127.0.0.1';
-  const target = { host, port: await freePort() };
-  const link = await startSlowLink(
-    { listen: { host, port }, target, delayMs },
-    { network: createNodeNetwork(), clock: nodeClock },
-  );
-  return { link, settings: [`peer.listen=${host}:${target.port}`, `peer.advertise=${host}:${port}`] };
 }

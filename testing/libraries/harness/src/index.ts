@@ -1,23 +1,6 @@
 /** Real processes for tests and benchmarks. */
 export { freePort } from '@streambus/runtime/node';
-export {
-  type Api,
-  hasProgram,
-  hasSeaweedFs,
-  type LineProcess,
-  makeTemporaryDirectory,
-  type ProgramOptions,
-  type ProgramResult,
-  type Remote,
-  type RemoteOptions,
-  runProgram,
-  type S3Server,
-  serveCalls,
-  startLineProcess,
-  startRemote,
-  startSeaweedFs,
-  type TemporaryDirectory,
-} from '@streambus-testing/processes';
+export * from '@streambus-testing/processes';
 export { type BrokerProcess, type BrokerProcessOptions, startBrokerProcess } from './broker-process.ts';
 export {
   type BrokerProcesses,
@@ -41,4 +24,3 @@ export {
   spawnBroker,
 } from './spawn-broker.ts';
 export { runStreambus, streambusOutput } from './streambus-command.ts';
-export { startTcpProxy, type TcpProxy } from './tcp-proxy.ts';

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { forwardProgrammingErrors } from '@streambus/runtime/testing';
+import { type Child, inNamespace, watchChild } from '@streambus-testing/processes';
 
 /** The `streambus` command that is built here. */
 export const ownBinary: string = fileURLToPath(new URL('../../../../apps/broker/bin/streambus.js', import.meta.url));
@@ -21,7 +22,7 @@ export interface SpawnBrokerOptions {
   /** The `bin/streambus.js` of another version; default: the one that is built here. */
   readonly binary?: string;
   /** The network namespace; default: this process's own. */
-  readonly namespace?: string;
+  readonly namespace?: string | undefined;
   /** In addition to the variables of this process. */
   readonly environment?: Readonly<Record<string, string>>;
   /** Hears everything that it writes to stderr. */
@@ -39,15 +40,9 @@ export interface BrokerReady {
 }
 
 /** A broker's process, ready or not. */
-export interface SpawnedBroker {
-  readonly pid: number;
+export interface SpawnedBroker extends Child {
   /** Resolves when clients can produce; rejects when the process ends before. */
   readonly ready: Promise<BrokerReady>;
-  /** How it ended: its exit code, or the signal that killed it. */
-  readonly ended: Promise<number | NodeJS.Signals>;
-  readonly isRunning: boolean;
-  /** Sends it a signal; nothing when it has ended. */
-  signal(signal: NodeJS.Signals): void;
 }
 
 const readyPattern = /^streambus ready kafka=(\S+) admin=(\S+) data=.* in (\d+) ms(?: console=\S+)?$/m;
@@ -56,7 +51,7 @@ const readyPattern = /^streambus ready kafka=(\S+) admin=(\S+) data=.* in (\d+) 
 export function spawnBroker(options: SpawnBrokerOptions): SpawnedBroker {
   const { args, nodeOptions = [], fromSource = false, binary = ownBinary, namespace, onStderr } = options;
   if (!fromSource && binary === ownBinary && !existsSync(bundle))
-    throw new Error('apps/broker is not built; npm test and pnpm build do that');
+    throw new Error('apps/broker is not built; npm test and npm run build do that');
   const program = fromSource ? ['--conditions=@streambus/source', ...nodeOptions, source] : [...nodeOptions, binary];
   const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('STREAMBUS_')));
   const environment = {
@@ -64,32 +59,14 @@ export function spawnBroker(options: SpawnBrokerOptions): SpawnedBroker {
     ...(fromSource && { NODE_COMPILE_CACHE: compileCache }),
     ...options.environment,
   };
-  const [command = '', ...parameters] = [
-    ...(namespace === undefined ? [] : ['ip', 'netns', 'exec', namespace]),
-    ...[process.execPath, ...program, ...args],
-  ];
-  const child = spawn(command, parameters, { env: environment, stdio: ['ignore', 'pipe', 'pipe'] });
-  // A broker without the process that watches it would live on unseen.
-  const killWithUs = (): boolean => child.kill('SIGKILL');
-  process.once('exit', killWithUs);
-  child.once('exit', () => process.off('exit', killWithUs));
+  const command = inNamespace(namespace, process.execPath, [...program, ...args]);
+  const child = spawn(...command, { env: environment, stdio: ['ignore', 'pipe', 'pipe'] });
   child.stderr.setEncoding('utf8').on('data', (text: string) => onStderr?.(text));
   child.stderr.on('data', forwardProgrammingErrors(`broker process ${child.pid}`));
   const ready = whenReady(child);
   // A caller that only waits for its end has no use for this.
   ready.catch(() => {});
-  return {
-    pid: child.pid ?? -1,
-    ready,
-    ended: new Promise((resolve) => {
-      child.once('exit', (code, signal) => resolve(signal ?? code ?? 0));
-      child.once('error', () => resolve(1));
-    }),
-    get isRunning() {
-      return child.exitCode === null && child.signalCode === null;
-    },
-    signal: (signal) => void child.kill(signal),
-  };
+  return Object.assign(watchChild(child), { ready });
 }
 
 function whenReady(child: ChildProcess & { readonly stdout: NodeJS.ReadableStream }): Promise<BrokerReady> {

@@ -1,13 +1,18 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** Far longer than any wait takes, even on a busy machine, and shorter than the timeout of a test. */
-const deadlineMs = process.env['TEST_SET'] === 'ordinary' ? 20_000 : 120_000;
+export const deadlineMs = process.env['TEST_SET'] === 'ordinary' ? 20_000 : 120_000;
 const pollMs = 20;
 
 /** Waits for a promise, or rejects with a description at the deadline. */
-export async function within<Result>(promise: Promise<Result>, describe: () => string): Promise<Result> {
+export async function within<Result>(
+  limitMs: number,
+  problem: string | (() => string),
+  promise: Promise<Result>,
+): Promise<Result> {
   const { promise: late, reject } = Promise.withResolvers<never>();
-  const timer = setTimeout(() => reject(new Error(`after ${deadlineMs} ms: ${describe()}`)), deadlineMs);
+  const describe = typeof problem === 'string' ? () => problem : problem;
+  const timer = setTimeout(() => reject(new Error(`after ${limitMs} ms: ${describe()}`)), limitMs);
   try {
     return await Promise.race([promise, late]);
   } finally {

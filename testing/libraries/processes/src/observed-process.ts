@@ -1,4 +1,4 @@
-import { within } from './deadline.ts';
+import { deadlineMs, within } from './deadline.ts';
 import { type Api, type Remote, type RemoteOptions, startRemote } from './remote-process.ts';
 
 /** An event with its time on the clock of {@link machineMs}. */
@@ -7,8 +7,12 @@ export type Timed<Event> = Event & { readonly atMs: number };
 type OfType<Event, Type> = Timed<Extract<Event, { readonly type: Type }>>;
 
 /** The machine's monotonic clock, which is the same in all processes. */
+export function machineNs(): number {
+  return Number(process.hrtime.bigint());
+}
+
 export function machineMs(): number {
-  return Number(process.hrtime.bigint()) / 1e6;
+  return machineNs() / 1e6;
 }
 
 /** Sends an event to the {@link ObservedProcess} of the parent process. */
@@ -25,20 +29,16 @@ export class ObservedProcess<Functions extends Api<Functions>, Event extends { r
   readonly #name: string;
   readonly #remote: Remote<Functions>;
   #nextEvent = Promise.withResolvers<void>();
-  #isRunning = true;
 
   constructor(script: URL, name: string, options: RemoteOptions = {}) {
     this.#name = name;
     this.#remote = startRemote(script, name, { ...options, onEvent: (event) => this.record(event as Timed<Event>) });
     this.pid = this.#remote.pid;
-    this.ended = this.#remote.ended.finally(() => {
-      this.#isRunning = false;
-      this.#nextEvent.resolve();
-    });
+    this.ended = this.#remote.ended.finally(() => this.#nextEvent.resolve());
   }
 
   get isRunning(): boolean {
-    return this.#isRunning;
+    return this.#remote.isRunning;
   }
 
   /** The position of the next event. */
@@ -47,7 +47,7 @@ export class ObservedProcess<Functions extends Api<Functions>, Event extends { r
   }
 
   readonly call: Remote<Functions>['call'] = (name, ...parameters) =>
-    within(this.#remote.call(name, ...parameters), () => this.#describe(`has not responded to '${name}'`));
+    within(deadlineMs, () => this.#describe(`has not responded to '${name}'`), this.#remote.call(name, ...parameters));
 
   /** The events of a type so far, from `mark` on. */
   eventsOf<Type extends Event['type']>(type: Type, mark = 0): readonly OfType<Event, Type>[] {
@@ -64,11 +64,11 @@ export class ObservedProcess<Functions extends Api<Functions>, Event extends { r
       for (;;) {
         const found = this.eventsOf(type, mark).find(matches);
         if (found !== undefined) return found;
-        if (!this.#isRunning) throw new Error(this.#describe(`has exited before the event '${type}'`));
+        if (!this.isRunning) throw new Error(this.#describe(`has exited before the event '${type}'`));
         await this.#nextEvent.promise;
       }
     };
-    return within(search(), () => this.#describe(`has not sent the event '${type}' with ${matches}`));
+    return within(deadlineMs, () => this.#describe(`has not sent the event '${type}' with ${matches}`), search());
   }
 
   signal(signal: NodeJS.Signals): void {
@@ -76,9 +76,8 @@ export class ObservedProcess<Functions extends Api<Functions>, Event extends { r
   }
 
   /** Sends SIGKILL, and waits for the exit. */
-  async kill(): Promise<void> {
-    this.signal('SIGKILL');
-    await this.ended;
+  kill(): Promise<void> {
+    return this.#remote.kill();
   }
 
   protected record(event: Timed<Event>): void {

@@ -1,7 +1,7 @@
 import { fork } from 'node:child_process';
-import { once } from 'node:events';
 import { flushCompileCache } from 'node:module';
 import { fileURLToPath } from 'node:url';
+import { type Child, inNamespace, watchChild } from './child.ts';
 
 /** The functions that a process offers. Their arguments and results must be cloneable. */
 export type Api<Functions> = { readonly [Name in keyof Functions]: (...parameters: never[]) => unknown };
@@ -36,12 +36,7 @@ export function serveCalls<Functions extends Api<Functions>>(functions: Function
 }
 
 /** A process that runs a program of the tests' or benchmarks' own. */
-export interface Remote<Functions extends Api<Functions>> extends AsyncDisposable {
-  readonly pid: number;
-  /** How it ended: its exit code, or the signal that killed it. */
-  readonly ended: Promise<number | NodeJS.Signals>;
-  /** Sends it a signal; nothing when it has ended. */
-  signal(signal: NodeJS.Signals): void;
+export interface Remote<Functions extends Api<Functions>> extends Child, AsyncDisposable {
   call<Name extends keyof Functions & string>(
     name: Name,
     ...parameters: Parameters<Functions[Name]>
@@ -51,13 +46,15 @@ export interface Remote<Functions extends Api<Functions>> extends AsyncDisposabl
 /** Where a process lives. */
 export interface RemoteOptions {
   /** The network namespace; default: this process's own. */
-  readonly namespace?: string;
+  readonly namespace?: string | undefined;
   /** Variables beside those of this process. */
   readonly environment?: Readonly<Record<string, string>>;
   /** Additional flags for Node. */
   readonly flags?: readonly string[];
   /** Receives what the process passes to `sendEvent`. */
   readonly onEvent?: (event: unknown) => void;
+  /** Receives the process's stderr. Default: it is inherited. */
+  readonly onStderr?: (text: string) => void;
 }
 
 /**
@@ -68,20 +65,22 @@ export interface RemoteOptions {
 export function startRemote<Functions extends Api<Functions>>(
   script: URL,
   name: string,
-  { namespace, environment, flags = [], onEvent }: RemoteOptions = {},
+  { namespace, environment, flags = [], onEvent, onStderr }: RemoteOptions = {},
 ): Remote<Functions> {
   const directory = process.env['STREAMBUS_BENCH_PROFILES'];
   const profile =
     directory === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${directory}`, `--cpu-prof-name=${name}.cpuprofile`];
   const command = ['--conditions=@streambus/source', ...flags, ...profile];
+  const [execPath, execArgv] = inNamespace(namespace, process.execPath, command);
   const child = fork(fileURLToPath(script), {
     serialization: 'advanced',
     env: { ...process.env, ...environment },
-    ...(namespace === undefined
-      ? { execArgv: command }
-      : { execPath: 'ip', execArgv: ['netns', 'exec', namespace, process.execPath, ...command] }),
+    execPath,
+    execArgv,
+    stdio: ['inherit', 'inherit', onStderr === undefined ? 'inherit' : 'pipe', 'ipc'],
   });
-  const ended = once(child, 'exit').then(([code, signal]) => (signal ?? code) as number | NodeJS.Signals);
+  if (onStderr !== undefined) child.stderr?.setEncoding('utf8').on('data', onStderr);
+  const watched = watchChild(child);
   const open = new Map<number, PromiseWithResolvers<unknown>>();
   let nextId = 0;
   child.on('message', (message: Result | { readonly event: unknown }) => {
@@ -95,11 +94,8 @@ export function startRemote<Functions extends Api<Functions>>(
   child.on('exit', (code, signal) => {
     for (const call of open.values()) call.reject(new Error(`${name} ended with ${signal ?? code}`));
   });
-  return {
-    pid: child.pid ?? -1,
-    ended,
-    signal: (signal) => void child.kill(signal),
-    call(asked, ...parameters) {
+  return Object.assign(watched, {
+    call(asked: string, ...parameters: readonly unknown[]) {
       const call = Promise.withResolvers<unknown>();
       const id = nextId++;
       open.set(id, call);
@@ -110,7 +106,7 @@ export function startRemote<Functions extends Api<Functions>>(
     },
     async [Symbol.asyncDispose]() {
       if (child.connected) child.disconnect();
-      await ended;
+      await watched.ended;
     },
-  };
+  });
 }

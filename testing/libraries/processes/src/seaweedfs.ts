@@ -1,6 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { watchChild } from './child.ts';
 import { eventually } from './deadline.ts';
 import { makeTemporaryDirectory } from './temporary-directory.ts';
 
@@ -48,11 +49,7 @@ export async function startSeaweedFs(bucket: string, freePort: () => Promise<num
   const flags = Object.entries(options).map(([name, value]) => `-${name}=${value}`);
   const env = { PATH: process.env['PATH'], HOME: directory, TMPDIR: directory };
   const server = spawn(program, ['server', ...flags], { cwd: directory, env, stdio: 'ignore' });
-  const ended = new Promise((resolve) => server.once('close', resolve).once('error', resolve));
-  stack.defer(async () => {
-    server.kill('SIGKILL');
-    await ended;
-  });
+  stack.defer(watchChild(server).kill);
   // A bucket is a directory of the filer. An object of this size also needs the volume server, which joins later.
   const object = `http://127.0.0.1:${ports.get('filer.port')}/buckets/${bucket}/ready`;
   await awaitStatus(object, { method: 'PUT', body: 'ready'.repeat(1000) }, 201);

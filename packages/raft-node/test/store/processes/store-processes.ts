@@ -1,11 +1,15 @@
 import { deepStrictEqual } from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { StartStoreOptions } from '@streambus/raft-node';
 import type { SeededRandom } from '@streambus/runtime/testing';
-import type { Namespaces } from '@streambus-testing/namespaces';
-import { eventually, ObservedProcess, type Timed, uniqueLoopbackHost } from '@streambus-testing/processes';
+import {
+  eventually,
+  ObservedProcess,
+  ProcessCluster,
+  type ProcessClusterOptions,
+  type Timed,
+} from '@streambus-testing/processes';
 import type { Definitions } from './definitions.ts';
 import { History } from './history.ts';
 import { hasWrites, randomProgram, readEverything } from './program.ts';
@@ -20,7 +24,7 @@ class StoreProcess extends ObservedProcess<Commands, AppliedEvent | SweptEvent> 
   readonly #history: History;
 
   constructor(id: number, history: History, namespace: string | undefined) {
-    super(new URL('./store-program.ts', import.meta.url), `node ${id}`, namespace === undefined ? {} : { namespace });
+    super(new URL('./store-program.ts', import.meta.url), `node ${id}`, { namespace });
     this.#history = history;
   }
 
@@ -35,11 +39,8 @@ class StoreProcess extends ObservedProcess<Commands, AppliedEvent | SweptEvent> 
   }
 }
 
-interface StoreProcessesOptions {
-  readonly directory: string;
+interface StoreProcessesOptions extends ProcessClusterOptions {
   readonly random: SeededRandom;
-  /** Default: the loopback interface. */
-  readonly network?: Namespaces;
   /** A key of `plantedBugs` or `plantedIndexBugs`. */
   readonly bugName?: string;
   /** Default: no indexes and no expiry. */
@@ -49,13 +50,11 @@ interface StoreProcessesOptions {
 }
 
 /** Stores in processes of their own, each with clients whose calls are recorded. */
-export class StoreProcesses implements AsyncDisposable {
+export class StoreProcesses extends ProcessCluster<StoreProcess> {
   /** The ids of the voters. A fault that changes the membership updates it. */
   members: readonly number[] = [1, 2, 3];
   readonly #options: StoreProcessesOptions;
   readonly #history = new History();
-  readonly #processes = new Map<number, StoreProcess>();
-  readonly #addresses = new Map<number, string>();
   readonly #clients: Promise<void>[] = [];
   readonly #failures: unknown[] = [];
   #requests = 0;
@@ -66,6 +65,7 @@ export class StoreProcesses implements AsyncDisposable {
   #isEnding = false;
 
   constructor(options: StoreProcessesOptions) {
+    super(options);
     this.#options = options;
   }
 
@@ -73,20 +73,8 @@ export class StoreProcesses implements AsyncDisposable {
     return this.#history.sweeps;
   }
 
-  addressOf(id: number): string {
-    const host = this.#options.network?.peers[id - 1]?.address.host ?? uniqueLoopbackHost();
-    if (!this.#addresses.has(id)) this.#addresses.set(id, `${host}:7100`);
-    return this.#addresses.get(id) as string;
-  }
-
-  node(id: number): StoreProcess {
-    const node = this.#processes.get(id);
-    if (node === undefined) throw new Error(`node ${id} was never started`);
-    return node;
-  }
-
   async start(ids: readonly number[], whenEmpty: NonNullable<StartStoreOptions['whenEmpty']>): Promise<void> {
-    const { network, bugName, definitions, enrolls } = this.#options;
+    const { bugName, definitions, enrolls } = this.#options;
     const peers = Object.fromEntries([...this.members, ...ids].map((id) => [id, this.addressOf(id)]));
     // Frequent snapshots make restarted nodes restore and receive them.
     const shared = {
@@ -96,9 +84,8 @@ export class StoreProcesses implements AsyncDisposable {
       snapshotAfterEntries: 150,
     };
     const startOne = async (nodeId: number): Promise<void> => {
-      const node = new StoreProcess(nodeId, this.#history, network?.nameOf(nodeId));
-      this.#processes.set(nodeId, node);
-      const directory = this.#directoryOf(nodeId);
+      const node = this.add(nodeId, new StoreProcess(nodeId, this.#history, this.namespaceOf(nodeId)));
+      const directory = this.directoryOf(nodeId);
       await node.call(
         'start',
         { ...shared, nodeId, directory, plaintext: 'anywhere-without-encryption' },
@@ -119,7 +106,7 @@ export class StoreProcesses implements AsyncDisposable {
   /** Kills a node and deletes its directory. */
   async discard(id: number): Promise<void> {
     await this.node(id).kill();
-    await rm(this.#directoryOf(id), { recursive: true });
+    await rm(this.directoryOf(id), { recursive: true });
   }
 
   /** Waits until all members have caught up and follow one leader. */
@@ -156,8 +143,8 @@ export class StoreProcesses implements AsyncDisposable {
     return this.#history.resolve(new Map(states[0]?.receipts.map(({ key, value }) => [key, value])));
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all([...this.#processes.values()].map((node) => node.kill()));
+  override async [Symbol.asyncDispose](): Promise<void> {
+    await super[Symbol.asyncDispose]();
     await this.#endClients();
   }
 
@@ -204,9 +191,5 @@ export class StoreProcesses implements AsyncDisposable {
   #resume(): void {
     this.#resumed.resolve();
     this.#resumed = Promise.withResolvers();
-  }
-
-  #directoryOf(id: number): string {
-    return join(this.#options.directory, `${id}`);
   }
 }

@@ -1,6 +1,6 @@
-import { createServer } from 'node:net';
 import { Worker } from 'node:worker_threads';
 import type { RefusalReason } from '@streambus/transport';
+import { freePort } from '@streambus-testing/harness';
 import { Dice } from '../dice.ts';
 import { permille } from '../process-usage.ts';
 import type { AttackCounts, AttackResult } from './attack.ts';
@@ -138,7 +138,7 @@ class Run {
 
   /** @param ports - of the peers that listen; the others get a port without a listener */
   async #setPeers(ports: Readonly<Record<number, number>>): Promise<void> {
-    const nobody = await unusedPort();
+    const nobody = await freePort();
     const bad = allBadPeerIds.map((id) => ({ id, address: { host, port: ports[id] ?? nobody } }));
     await this.#victim.setPeers([...this.#canaries.map(({ peer }) => peer), ...bad]);
   }
@@ -221,16 +221,4 @@ function progressLine(counts: AttackCounts): string {
     return `${name}: ${(bytes / 1e6).toFixed(1)} MB, ${connections} connections`;
   });
   return parts.join('; ');
-}
-
-/** A port without a listener. */
-function unusedPort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const server = createServer();
-    server.once('error', reject);
-    server.listen(0, host, () => {
-      const address = server.address();
-      server.close(() => resolve(typeof address === 'object' && address !== null ? address.port : 0));
-    });
-  });
 }

@@ -2,7 +2,8 @@ import { readdirSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import type { LogFields, Logger } from '@streambus/runtime';
 import { createNodeNetwork, nodeClock, nodeRandom } from '@streambus/runtime/node';
-import { type Channel, createTransport, type Peer } from '@streambus/transport';
+import { type Channel, createTransport } from '@streambus/transport';
+import { serveCalls } from '@streambus-testing/harness';
 import {
   badPeerIds,
   canaryIds,
@@ -14,7 +15,7 @@ import {
   limits,
   victimId,
 } from './plan.ts';
-import type { Received, VictimRequest, VictimSample, VictimStatus } from './victim.ts';
+import type { Received, VictimCalls, VictimSample, VictimStatus } from './victim.ts';
 
 /** The process that is attacked: a transport, and what the attack is compared with. */
 const transport = createTransport(
@@ -128,38 +129,24 @@ async function stop(): Promise<void> {
   clearInterval(talk);
   await transport.stop();
   // Nothing but the transport could hold the process now.
-  process.disconnect();
+  process.channel?.unref();
 }
 
-async function respond(request: VictimRequest): Promise<unknown> {
-  switch (request.name) {
-    case 'start':
-      await transport.start();
-      return transport.address?.port;
-    case 'setPeers':
-      transport.setPeers(request.peers as readonly Peer[]);
-      checksums.clear();
-      return undefined;
-    case 'sample':
-      return sample();
-    case 'received':
-      return received();
-    case 'status':
-      return status;
-    case 'collect':
-      globalThis.gc?.();
-      globalThis.gc?.();
-      return undefined;
-    case 'stop':
-      return undefined;
-  }
-}
-
-process.on('message', (request: VictimRequest) => {
-  void respond(request).then((result) => {
-    process.send?.({ id: request.id, result });
-    if (request.name === 'stop') void stop();
-  });
+serveCalls<VictimCalls>({
+  async start() {
+    await transport.start();
+    return transport.address?.port ?? 0;
+  },
+  setPeers(peers) {
+    transport.setPeers(peers);
+    checksums.clear();
+  },
+  sample,
+  received,
+  status: () => status,
+  collectGarbage() {
+    globalThis.gc?.();
+    globalThis.gc?.();
+  },
+  stop: () => void stop(),
 });
-// The attacker is gone.
-process.on('disconnect', () => void transport.stop());

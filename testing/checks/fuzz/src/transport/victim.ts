@@ -1,14 +1,18 @@
-import { fork } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
 import type { Peer, TransportMetrics } from '@streambus/transport';
+import { startRemote, within } from '@streambus-testing/harness';
 import { type BrokerLog, createBrokerLog } from '../broker-log.ts';
 import type { PeerRecord } from './checked-peer.ts';
 
-/** What the victim is asked. */
-export type VictimRequest = { readonly id: number } & (
-  | { readonly name: 'start' | 'sample' | 'received' | 'status' | 'collect' | 'stop' }
-  | { readonly name: 'setPeers'; readonly peers: readonly Peer[] }
-);
+export interface VictimCalls {
+  /** Resolves with the port. */
+  start(): Promise<number>;
+  setPeers(peers: readonly Peer[]): void;
+  sample(): VictimSample;
+  received(): Received;
+  status(): VictimStatus;
+  collectGarbage(): void;
+  stop(): void;
+}
 
 /** What came of each peer since it became one, as the transport counts it; the checksum where the victim keeps one. */
 export type Received = Record<number, PeerRecord>;
@@ -48,71 +52,35 @@ export interface Victim extends AsyncDisposable {
   stop(timeoutMs: number): Promise<number | string>;
 }
 
-const script = fileURLToPath(new URL('./victim-process.ts', import.meta.url));
+const script = new URL('./victim-process.ts', import.meta.url);
 const responseTimeoutMs = 30_000;
 
 /** Starts the victim; it has no peers yet. */
 export async function startVictim(): Promise<Victim> {
-  const child = fork(script, {
-    execArgv: ['--conditions=@streambus/source', '--expose-gc'],
-    stdio: ['ignore', 'inherit', 'pipe', 'ipc'],
-    serialization: 'advanced',
-  });
-  const killWithUs = (): boolean => child.kill('SIGKILL');
-  process.once('exit', killWithUs);
   const log = createBrokerLog();
-  child.stderr?.setEncoding('utf8').on('data', (text: string) => log.take(text));
-  const open = new Map<number, PromiseWithResolvers<unknown>>();
-  const ended = new Promise<number | string>((resolve) => {
-    child.once('exit', (code, signal) => {
-      process.off('exit', killWithUs);
-      for (const call of open.values()) call.reject(new Error(`the victim ended with ${signal ?? code}`));
-      resolve(signal ?? code ?? 'nothing');
-    });
+  const remote = startRemote<VictimCalls>(script, 'the victim', {
+    flags: ['--expose-gc'],
+    onStderr: (text) => log.take(text),
   });
-  child.on('message', ({ id, result }: { id: number; result: unknown }) => {
-    open.get(id)?.resolve(result);
-    open.delete(id);
-  });
-  let nextId = 0;
-  const isRunning = (): boolean => child.exitCode === null && child.signalCode === null;
-  const ask = async (request: Omit<VictimRequest, 'id'>): Promise<unknown> => {
-    if (!isRunning()) throw new Error('the victim is gone');
-    const id = nextId++;
-    const call = Promise.withResolvers<unknown>();
-    open.set(id, call);
-    child.send({ id, ...request });
-    const timer = setTimeout(
-      () => call.reject(new Error(`the victim did not respond to '${request.name}'`)),
-      responseTimeoutMs,
-    );
-    return call.promise.finally(() => clearTimeout(timer));
-  };
-  const port = (await ask({ name: 'start' })) as number;
+  const call: typeof remote.call = (name, ...parameters) =>
+    within(responseTimeoutMs, `the victim did not respond to '${name}'`, remote.call(name, ...parameters));
   return {
-    pid: child.pid ?? -1,
-    port,
+    pid: remote.pid,
+    port: await call('start'),
     log,
     get isRunning() {
-      return isRunning();
+      return remote.isRunning;
     },
-    async setPeers(peers) {
-      await ask({ name: 'setPeers', peers } as Omit<VictimRequest, 'id'>);
-    },
-    sample: () => ask({ name: 'sample' }) as Promise<VictimSample>,
-    received: () => ask({ name: 'received' }) as Promise<Received>,
-    status: () => ask({ name: 'status' }) as Promise<VictimStatus>,
-    async collectGarbage() {
-      await ask({ name: 'collect' });
-    },
+    setPeers: (peers) => call('setPeers', peers),
+    sample: () => call('sample'),
+    received: () => call('received'),
+    status: () => call('status'),
+    collectGarbage: () => call('collectGarbage'),
     async stop(timeoutMs) {
-      await ask({ name: 'stop' });
-      const timer = setTimeout(() => child.kill('SIGKILL'), timeoutMs);
-      return ended.finally(() => clearTimeout(timer));
+      await call('stop');
+      const timer = setTimeout(() => remote.signal('SIGKILL'), timeoutMs);
+      return remote.ended.finally(() => clearTimeout(timer));
     },
-    async [Symbol.asyncDispose]() {
-      if (isRunning()) child.kill('SIGKILL');
-      await ended;
-    },
+    [Symbol.asyncDispose]: remote.kill,
   };
 }

@@ -1,8 +1,5 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { Peer } from '@streambus/transport';
-import { eventually, machineMs, uniqueLoopbackHost } from '@streambus-testing/processes';
+import { eventually, machineMs, ProcessCluster, type ProcessClusterOptions } from '@streambus-testing/processes';
 import type { LedgerContent } from './ledger.ts';
 import { NodeProcess } from './node-process.ts';
 import type { ProcessNodeOptions, ProcessStatus } from './node-program.ts';
@@ -13,42 +10,32 @@ export interface Leadership {
   readonly term: number;
 }
 
-/** What a cluster is made of; all of it optional. */
-export interface ProcessClusterOptions extends Pick<ProcessNodeOptions, 'raft' | 'transport'> {
-  /** Nodes, with the ids from 1 on, and where each listens. Default: three, on this machine. */
-  readonly peers?: readonly Peer[];
-  /** The network that a node lives in. Default: this one. */
-  readonly namespaceOf?: (id: number) => string;
+interface RaftClusterOptions extends ProcessClusterOptions, Pick<ProcessNodeOptions, 'raft' | 'transport'> {
   /** For the Node of each process. */
   readonly flags?: readonly string[];
 }
 
-/** Nodes in processes of their own, with directories on this machine's disk. */
-export class ProcessCluster implements AsyncDisposable {
-  readonly peers: readonly Peer[];
-  readonly #options: ProcessClusterOptions;
-  readonly #directory: string;
-  /** By id, the present life of each. */
-  readonly #nodes = new Map<number, NodeProcess>();
-  readonly #past: NodeProcess[] = [];
+/** Three Raft nodes, each in its own process. */
+export class RaftCluster extends ProcessCluster<NodeProcess> {
+  readonly peers: readonly Peer[] = [1, 2, 3].map((id) => this.peerOf(id));
+  readonly #options: RaftClusterOptions;
   #loads = 0;
 
-  private constructor(directory: string, options: ProcessClusterOptions) {
-    this.#directory = directory;
+  private constructor(options: RaftClusterOptions) {
+    super(options);
     this.#options = options;
-    this.peers = options.peers ?? [1, 2, 3].map((id) => ({ id, address: { host: uniqueLoopbackHost(), port: 7100 } }));
   }
 
-  /** Makes the processes and their directories; no node is started. */
-  static async spawn(options: ProcessClusterOptions = {}): Promise<ProcessCluster> {
-    const cluster = new ProcessCluster(await mkdtemp(join(tmpdir(), 'raft-node-processes-')), options);
+  /** Makes the processes; no node is started. */
+  static async spawn(options: RaftClusterOptions = {}): Promise<RaftCluster> {
+    const cluster = new RaftCluster(options);
     await Promise.all(cluster.peers.map(({ id }) => cluster.#spawn(id)));
     return cluster;
   }
 
   /** Makes it, starts all nodes, and waits for their first leader. */
-  static async start(options: ProcessClusterOptions = {}): Promise<ProcessCluster> {
-    const cluster = await ProcessCluster.spawn(options);
+  static async start(options: RaftClusterOptions = {}): Promise<RaftCluster> {
+    const cluster = await RaftCluster.spawn(options);
     await cluster.startAll();
     await cluster.leadership();
     return cluster;
@@ -56,18 +43,7 @@ export class ProcessCluster implements AsyncDisposable {
 
   /** Those that live, by id. */
   get living(): readonly NodeProcess[] {
-    return [...this.#nodes.values()].filter(({ isRunning }) => isRunning).sort((one, other) => one.id - other.id);
-  }
-
-  node(id: number): NodeProcess {
-    const node = this.#nodes.get(id);
-    if (node === undefined) throw new Error(`there is no node ${id}`);
-    return node;
-  }
-
-  /** Where a node keeps what it keeps. */
-  directoryOf(id: number): string {
-    return join(this.#directory, `${id}`);
+    return this.peers.map(({ id }) => this.node(id)).filter(({ isRunning }) => isRunning);
   }
 
   /** The others that live. */
@@ -119,7 +95,7 @@ export class ProcessCluster implements AsyncDisposable {
 
   /** The last entry of each client of any life of any node that was acknowledged. */
   get acknowledged(): Readonly<Record<string, number>> {
-    return Object.assign({}, ...[...this.#past, ...this.#nodes.values()].map(({ acknowledged }) => acknowledged));
+    return Object.assign({}, ...this.processes.map(({ acknowledged }) => acknowledged));
   }
 
   /** What every node that lives has applied of all that was committed up to now. */
@@ -128,19 +104,11 @@ export class ProcessCluster implements AsyncDisposable {
     return Promise.all(this.living.map((node) => node.call('ledger')));
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all([...this.#past, ...this.#nodes.values()].map((node) => node.kill()));
-    await rm(this.#directory, { recursive: true });
-  }
-
   /** Resolves when the process has loaded its program. */
   async #spawn(id: number): Promise<NodeProcess> {
-    const before = this.#nodes.get(id);
-    if (before !== undefined) this.#past.push(before);
-    const { namespaceOf, flags = [] } = this.#options;
-    const options = namespaceOf === undefined ? { flags } : { flags, namespace: namespaceOf(id) };
-    const node = new NodeProcess(id, before === undefined ? 0 : before.restarts + 1, options);
-    this.#nodes.set(id, node);
+    const { flags = [] } = this.#options;
+    const restarts = this.has(id) ? this.node(id).restarts + 1 : 0;
+    const node = this.add(id, new NodeProcess(id, restarts, { flags, namespace: this.namespaceOf(id) }));
     await node.call('ready');
     return node;
   }
