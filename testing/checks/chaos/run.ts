@@ -1,4 +1,4 @@
-/** `pnpm chaos --minutes N --nemesis KIND --seed S`: breaks a cluster of real processes. Ends with 1 if it has not kept its promises. */
+/** `npm run chaos -- --minutes N --nemesis KIND --seed S`: breaks a cluster of real processes. Ends with 1 if it has not kept its promises. */
 import { command } from './src/cli/command.ts';
 
 const args = process.argv.slice(2);

@@ -19,6 +19,11 @@ it.each([
     preload: preloadOf('high-watermark-ahead'),
     finding: /^vanished-read/m,
   },
+  {
+    bug: 'a new leader that reports a wrong earliest offset',
+    preload: preloadOf('earliest-offset-ahead'),
+    finding: /the earliest offset is not 0/,
+  },
 ])('a run finds $bug', { timeout: 900_000 }, ({ preload, finding }) =>
   expectFinding(finding, 2, (seed) => {
     const createSubject = (directory: string) =>

@@ -1,13 +1,11 @@
 import { join } from 'node:path';
-import { type Remote, startRemote } from '@streambus-testing/harness';
+import { machineMs, type Remote, startRemote, within } from '@streambus-testing/harness';
 import { BrokerCluster, type BrokerClusterOptions } from '../kafka/broker-cluster.ts';
 import { buildWithLibrdkafka, type LibrdkafkaClient, startLibrdkafkaClient } from '../kafka/librdkafka.ts';
 import type { ObserverFunctions } from '../kafka/observer-program.ts';
 import { type Injected, injectFaults, type Victims } from '../nemesis/nemesis.ts';
 import { planFaults } from '../nemesis/schedule.ts';
-import { within } from '../processes/deadline.ts';
 import type { Subject, Verdict } from '../run/subject.ts';
-import { machineMs } from '../time/machine-time.ts';
 import { accountsTopic, bankTopics, journalTopic, ordersTopic, tellerGroup } from './bank-records.ts';
 import { checkBank } from './check-bank.ts';
 import type { OfficeFunctions } from './office-program.ts';
@@ -67,26 +65,25 @@ export class BankSubject implements Subject {
       writesBesideTransaction = false,
     } = options;
     this.#brokers = options.bootstrap === undefined ? new BrokerCluster({ cutsClients: true, ...options }) : undefined;
-    this.#outages = this.#brokers && new Outages(this.#brokers.victims);
+    this.#outages = this.#brokers && new Outages(this.#brokers);
     this.#bootstrap = options.bootstrap ?? this.#brokers?.bootstrap ?? '';
-    const namespace = this.#brokers?.victims.clientNamespace;
+    const namespace = this.#brokers?.clientNamespace;
     const mended = { NODE_OPTIONS: `--import ${sortedTransactions.href}` };
     const access = { ...this.#brokers?.access, ...(options.mayBeApacheKafka === true && mended) };
     this.#place = { namespace, access };
     const tellers = { directory, seed, transactionTimeoutMs, areMembers, writesBesideTransaction };
     this.#tellers = new Tellers({ ...tellers, bootstrap: this.#bootstrap, ...this.#place });
-    this.victims = this.#brokers?.victims ?? this.#tellers;
-    const where = { environment: { NODE_NO_WARNINGS: '1', ...access }, ...(namespace !== undefined && { namespace }) };
+    this.victims = this.#brokers ?? this.#tellers;
+    const where = { environment: { NODE_NO_WARNINGS: '1', ...access }, namespace };
     this.#observer = startRemote(new URL('../kafka/observer-program.ts', import.meta.url), 'observer', where);
     this.#office = startRemote(new URL('./office-program.ts', import.meta.url), 'office', where);
   }
 
   async begin(): Promise<void> {
     const { directory, seed, durationMs } = this.#options;
-    if (this.#brokers !== undefined)
-      await within(limitMs, 'the cluster has not started', this.#brokers.victims.start());
+    if (this.#brokers !== undefined) await within(limitMs, 'the cluster has not started', this.#brokers.start());
     const bootstrap = this.#bootstrap;
-    const brokers = this.#brokers?.victims.nodes.length ?? 1;
+    const brokers = this.#brokers?.nodes.length ?? 1;
     // The number of running brokers is unknown, and one replica is always possible.
     const topics = this.#brokers === undefined ? bankTopics.map((topic) => ({ ...topic, configs: {} })) : bankTopics;
     const prepared = this.#observer.call('prepare', { bootstrap, topics, brokers });
@@ -114,7 +111,7 @@ export class BankSubject implements Subject {
       }
     };
     const wholeMs = machineMs();
-    await attempt('a broker has not started again', async () => this.#brokers?.victims.started());
+    await attempt('a broker has not started again', async () => this.#brokers?.started());
     await attempt('replicas are not in sync', () => this.#observer.call('awaitReplicas', limitMs));
     const recoveryMs = machineMs() - wholeMs;
     await attempt('orders are still written', () => this.#office.call('endOrders'));
@@ -145,12 +142,12 @@ export class BankSubject implements Subject {
       ...checked,
       figures: {
         ...checked.figures,
-        'processes of tellers': this.#tellers.lives,
+        'processes of tellers': this.#tellers.processes.length,
         ...(injected !== undefined && { 'faults of tellers': injected.journal.length >> 1 }),
         clients: this.#readers.length > 0 ? 'kafkajs and librdkafka' : 'kafkajs; librdkafka cannot be built here',
       },
       promise,
-      findings: [...findings, ...checked.findings, ...(this.#brokers?.victims.deaths ?? [])],
+      findings: [...findings, ...checked.findings, ...(this.#brokers?.deaths ?? [])],
       recoveryMs,
       checkMs: machineMs() - checkedMs,
     };
@@ -158,10 +155,8 @@ export class BankSubject implements Subject {
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#outages?.[Symbol.dispose]();
-    for (const remote of [this.#observer, this.#office]) remote.signal('SIGKILL');
-    for (const reader of this.#readers) reader.kill();
+    await Promise.all([this.#observer, this.#office, ...this.#readers].map((child) => child.kill()));
     await this.#tellers[Symbol.asyncDispose]();
-    await Promise.all([this.#observer.ended, this.#office.ended, ...this.#readers.map(({ ended }) => ended)]);
     await this.#brokers?.[Symbol.asyncDispose]();
   }
 

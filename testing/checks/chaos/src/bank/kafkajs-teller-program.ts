@@ -2,12 +2,11 @@ import { randomUUID } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
 import { setTimeout as elapse } from 'node:timers/promises';
 import { createSeededRandom, type SeededRandom } from '@streambus/runtime/testing';
-import { serveCalls } from '@streambus-testing/harness';
+import { machineNs, serveCalls } from '@streambus-testing/harness';
 import type { Consumer, Kafka, Message, Producer } from 'kafkajs';
 import { formatLine, type HistoryLine } from '../kafka/history-lines.ts';
 import { connectKafkajs, retry } from '../kafka/kafkajs-connection.ts';
 import { partitionName } from '../kafka/topics.ts';
-import { machineNs } from '../time/machine-time.ts';
 import {
   accountPartition,
   accountsOf,

@@ -1,5 +1,5 @@
+import { machineMs } from '@streambus-testing/harness';
 import type { Victims } from '../nemesis/nemesis.ts';
-import { machineMs } from '../time/machine-time.ts';
 
 const sampleMs = 200;
 

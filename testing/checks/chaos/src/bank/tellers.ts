@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { startRemote } from '@streambus-testing/harness';
+import { type Child, ProcessCluster, startRemote } from '@streambus-testing/harness';
 import type { Victims } from '../nemesis/nemesis.ts';
 import { tellerCount } from './bank-records.ts';
 import type { TellerFunctions } from './kafkajs-teller-program.ts';
-import { startLibrdkafkaTeller, type TellerProcess } from './librdkafka-teller.ts';
+import { startLibrdkafkaTeller } from './librdkafka-teller.ts';
 
 /** Options of all tellers. */
 export interface TellersOptions {
@@ -25,27 +25,21 @@ export interface TellersOptions {
 type Program = string | undefined;
 
 /** A process for each partition of the orders, which a nemesis can kill and pause. */
-export class Tellers implements Victims, AsyncDisposable {
+export class Tellers extends ProcessCluster<Child> implements Victims {
   readonly nodes = Array.from({ length: tellerCount }, (_, teller) => teller + 1);
   /** Members wait for the session of a killed one to end. */
   readonly paceMs: number;
-  /** The number of processes so far. */
-  lives = 0;
   readonly #options: TellersOptions;
-  readonly #present = new Map<number, TellerProcess>();
-  readonly #all = new Set<TellerProcess>();
-  readonly #paused = new Map<number, TellerProcess>();
+  readonly #present = new Map<number, Child>();
+  readonly #paused = new Map<number, Child>();
   #program: Program;
   #isOver = false;
   #pauses = 0;
-  readonly #killAll = (): void => {
-    for (const teller of this.#all) teller.signal('SIGKILL');
-  };
 
   constructor(options: TellersOptions) {
+    super();
     this.#options = options;
     this.paceMs = options.areMembers ? 6000 : 3000;
-    process.once('exit', this.#killAll);
   }
 
   /** The files with the outcomes of transfers. */
@@ -95,27 +89,22 @@ export class Tellers implements Victims, AsyncDisposable {
 
   mend(): void {}
 
-  async [Symbol.asyncDispose](): Promise<void> {
+  override async [Symbol.asyncDispose](): Promise<void> {
     this.#isOver = true;
-    this.#killAll();
-    await Promise.all([...this.#all].map(({ ended }) => ended));
-    process.off('exit', this.#killAll);
+    await super[Symbol.asyncDispose]();
   }
 
   #spawn(node: number): void {
     if (this.#isOver) return;
-    const teller = this.#create(node);
-    this.lives++;
+    const teller = this.add(node, this.#create(node));
     this.#present.set(node, teller);
-    this.#all.add(teller);
     void teller.ended.then(() => {
-      this.#all.delete(teller);
       // It was fenced, or has failed.
       if (this.#present.get(node) === teller) this.#spawn(node);
     });
   }
 
-  #create(node: number): TellerProcess {
+  #create(node: number): Child {
     const { bootstrap, seed, namespace, access, transactionTimeoutMs, areMembers } = this.#options;
     const { writesBesideTransaction } = this.#options;
     const teller = node - 1;
@@ -123,11 +112,11 @@ export class Tellers implements Victims, AsyncDisposable {
     if (this.#program !== undefined && (areMembers || teller % 2 === 1)) {
       return startLibrdkafkaTeller({ ...options, program: this.#program, isMember: areMembers, namespace, access });
     }
-    const where = { environment: { NODE_NO_WARNINGS: '1', ...access }, ...(namespace !== undefined && { namespace }) };
+    const where = { environment: { NODE_NO_WARNINGS: '1', ...access }, namespace };
     const program = new URL('./kafkajs-teller-program.ts', import.meta.url);
     const remote = startRemote<TellerFunctions>(program, `teller ${teller}`, where);
     // One that is killed first has no response.
-    remote.call('begin', { ...options, seed: seed + this.lives, writesBesideTransaction }).catch(() => {});
+    remote.call('begin', { ...options, seed: seed + this.processes.length, writesBesideTransaction }).catch(() => {});
     return remote;
   }
 

@@ -8,7 +8,7 @@ import type { Subject } from '../run/subject.ts';
 import { describeReport } from './describe-report.ts';
 
 const kinds = Object.keys(nemesisKinds) as NemesisKind[];
-const usage = `pnpm chaos [--minutes M] [--nemesis ${kinds.join('|')}] [--subject kafka|bank|bank-group] [--seed S] [--nodes N] [--cut-clients] [--secured] [--keep] [--bootstrap HOST:PORT]
+const usage = `npm run chaos -- [--minutes M] [--nemesis ${kinds.join('|')}] [--subject kafka|bank|bank-group] [--seed S] [--nodes N] [--cut-clients] [--secured] [--keep] [--bootstrap HOST:PORT]
 breaks three brokers, or more, under Kafka clients, for a minute of mixed faults if nothing else is said; or under a bank whose transfers are transactions;
 --bootstrap: the bank uses brokers that are there already, and only its own processes are killed and stopped;
 --cut-clients: who is cut off from the other brokers may be so from clients too; --secured: brokers and clients use TLS and logins; ends with 1 if promises were not kept;

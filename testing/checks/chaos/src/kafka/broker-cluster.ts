@@ -1,8 +1,8 @@
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Peer } from '@streambus/transport';
-import { fileHeavySettings } from '@streambus-testing/harness';
-import { ProcessCluster } from '../processes/process-cluster.ts';
+import { fileHeavySettings, ProcessCluster, type SpawnBrokerOptions } from '@streambus-testing/harness';
+import { Namespaces } from '@streambus-testing/namespaces';
+import type { Victims } from '../nemesis/nemesis.ts';
 import { BrokerNode } from './broker-node.ts';
 import { ClusterSecurity } from './cluster-security.ts';
 
@@ -30,24 +30,32 @@ export interface BrokerClusterOptions {
 const kafkaPort = 9092;
 
 /** Broker processes as `streambus start` makes them, each with a rack of its own. */
-export class BrokerCluster implements AsyncDisposable {
-  readonly victims: ProcessCluster<BrokerNode>;
+export class BrokerCluster extends ProcessCluster<BrokerNode> implements Victims {
+  readonly nodes: readonly number[];
+  readonly clients: readonly number[];
+  readonly clientNamespace: string | undefined;
+  readonly paceMs: number;
+  /** Describes each process that ended unexpectedly. */
+  readonly deaths: string[] = [];
   readonly #options: BrokerClusterOptions;
   readonly #security: ClusterSecurity | undefined;
+  readonly #network: Namespaces | undefined;
+  /** The number of faults that cut each link. */
+  readonly #cuts = new Map<string, number>();
 
   constructor(options: BrokerClusterOptions) {
-    this.#options = options;
     const { directory, cuttable, cutsClients = false, size = 3, paceMs = 2000 } = options;
+    const clientsId = size + 1;
+    const network = cuttable ? new Namespaces(clientsId) : undefined;
+    super({ network, directory: join(directory, 'brokers') });
+    this.#options = options;
+    this.#network = network;
     this.#security = options.isSecured === true ? new ClusterSecurity(directory) : undefined;
-    this.victims = new ProcessCluster({
-      size,
-      cuttable,
-      clientNetwork: cutsClients ? 'cuttable' : 'whole',
-      paceMs,
-      spawn: () => new BrokerNode(),
-      start: (broker, node, peers) => this.#start(broker, node, peers),
-    });
-    for (const node of this.victims.nodes) mkdirSync(this.#directoryOf(node));
+    this.nodes = Array.from({ length: size }, (_, index) => index + 1);
+    this.clients = cuttable && cutsClients ? [clientsId] : [];
+    this.clientNamespace = this.namespaceOf(clientsId);
+    this.paceMs = paceMs;
+    for (const node of this.nodes) mkdirSync(this.directoryOf(node), { recursive: true });
   }
 
   /** What clients find in their environment: a `ClientAccess`, or nothing if the brokers ask for no login. */
@@ -56,43 +64,86 @@ export class BrokerCluster implements AsyncDisposable {
   }
 
   get bootstrap(): string {
-    return this.victims.nodes.map((node) => this.#addressOf(node)).join(',');
+    return this.nodes.map((node) => this.#kafkaAddressOf(node)).join(',');
   }
 
   get racks(): readonly string[] {
-    return this.victims.nodes.map(rackOf);
+    return this.nodes.map(rackOf);
   }
 
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.victims[Symbol.asyncDispose]();
+  async start(): Promise<void> {
+    for (const node of this.nodes) this.#spawn(node);
+    await this.started();
   }
 
-  async #start(broker: BrokerNode, node: number, peers: readonly Peer[]): Promise<void> {
+  /** Resolves when the latest process of every broker is ready. */
+  async started(): Promise<void> {
+    await Promise.all(this.nodes.map((node) => this.node(node).started));
+  }
+
+  isWhole(node: number): boolean {
+    return this.has(node) && this.node(node).isWhole;
+  }
+
+  kill(node: number): void {
+    void this.node(node).kill();
+  }
+
+  restart(node: number): void {
+    const previous = this.node(node);
+    if (previous.isKilled) this.#spawn(node, previous.kill());
+  }
+
+  pause(node: number): void {
+    this.node(node).pause();
+  }
+
+  resume(node: number): void {
+    this.node(node).resume();
+  }
+
+  cut(from: number, to: number): void {
+    if (this.#network === undefined) throw new Error('this network cannot be cut');
+    if (this.#addCuts(`${from} ${to}`, 1) === 1) this.#network.cut(from, to);
+  }
+
+  mend(from: number, to: number): void {
+    if (this.#addCuts(`${from} ${to}`, -1) === 0) this.#network?.mend(from, to);
+  }
+
+  override async [Symbol.asyncDispose](): Promise<void> {
+    await super[Symbol.asyncDispose]();
+    this.#network?.[Symbol.dispose]();
+  }
+
+  #addCuts(link: string, change: number): number {
+    const count = (this.#cuts.get(link) ?? 0) + change;
+    this.#cuts.set(link, count);
+    return count;
+  }
+
+  #spawn(node: number, vacated?: Promise<void>): void {
+    this.add(node, new BrokerNode(this.#optionsOf(node), vacated, (how) => this.deaths.push(`node ${node} ${how}`)));
+  }
+
+  #optionsOf(node: number): SpawnBrokerOptions {
     const { preload, isVaried = false } = this.#options;
     const settings = [...(isVaried ? fileHeavySettings : []), ...(this.#options.settings ?? [])];
-    const namespace = this.victims.namespaceOf(node);
-    const addresses = peers.map(({ id, address }) => `${this.#idOf(id)}@${address.host}:${address.port}`);
-    const directory = this.#directoryOf(node);
-    await broker.start({
+    const peers = this.nodes.map((peer) => `${this.#idOf(peer)}@${this.addressOf(peer)}`).join(',');
+    const directory = this.directoryOf(node);
+    return {
       args: [
         'start',
-        ...[
-          '--node-id',
-          String(this.#idOf(node)),
-          '--peers',
-          addresses.join(','),
-          '--data-dir',
-          join(directory, 'data'),
-        ],
+        ...['--node-id', String(this.#idOf(node)), '--peers', peers, '--data-dir', join(directory, 'data')],
         ...['--admin-listen', 'none', ...this.#listenerOf(node)],
         // For readers that name a rack; for all others nothing is different.
         ...['--broker-rack', rackOf(node), '--replica-selector-class', 'RackAwareReplicaSelector'],
         ...settings.flatMap((setting) => ['--set', setting]),
       ],
       onStderr: (text) => appendFileSync(join(directory, 'log'), text),
-      ...(namespace !== undefined && { namespace }),
+      namespace: this.namespaceOf(node),
       ...(preload !== undefined && { fromSource: true, nodeOptions: ['--import', preload.href] }),
-    });
+    };
   }
 
   #idOf(node: number): number {
@@ -100,22 +151,18 @@ export class BrokerCluster implements AsyncDisposable {
   }
 
   #listenerOf(node: number): readonly string[] {
-    if (this.#security === undefined) return ['--kafka-listen', this.#addressOf(node), '--listen-insecure'];
+    if (this.#security === undefined) return ['--kafka-listen', this.#kafkaAddressOf(node), '--listen-insecure'];
     return this.#security
       .settingsFor(this.#idOf(node), this.#hostOf(node), kafkaPort)
       .flatMap((setting) => ['--set', setting]);
   }
 
-  #addressOf(node: number): string {
+  #kafkaAddressOf(node: number): string {
     return `${this.#hostOf(node)}:${kafkaPort}`;
   }
 
   #hostOf(node: number): string {
-    return this.victims.peers.find(({ id }) => id === node)?.address.host ?? '';
-  }
-
-  #directoryOf(node: number): string {
-    return join(this.#options.directory, `broker-${node}`);
+    return this.peerOf(node).address.host;
   }
 }
 

@@ -1,11 +1,7 @@
 import { join } from 'node:path';
-import { type Remote, startRemote } from '@streambus-testing/harness';
-import { within } from '../processes/deadline.ts';
-import type { ProcessCluster } from '../processes/process-cluster.ts';
+import { machineMs, type Remote, startRemote, within } from '@streambus-testing/harness';
 import type { Subject, Verdict } from '../run/subject.ts';
-import { machineMs } from '../time/machine-time.ts';
 import { BrokerCluster, type BrokerClusterOptions } from './broker-cluster.ts';
-import type { BrokerNode } from './broker-node.ts';
 import { checkHistories } from './check-histories.ts';
 import { Load } from './load.ts';
 import type { ObserverFunctions } from './observer-program.ts';
@@ -23,19 +19,17 @@ const promise =
 
 /** Three brokers as `streambus start` makes them, used by clients of kafkajs and librdkafka. */
 export class KafkaSubject implements Subject {
-  readonly victims: ProcessCluster<BrokerNode>;
+  readonly victims: BrokerCluster;
   readonly #options: KafkaSubjectOptions;
-  readonly #brokers: BrokerCluster;
   readonly #observer: Remote<ObserverFunctions>;
   readonly #load: Load;
 
   constructor(options: KafkaSubjectOptions) {
     this.#options = options;
-    this.#brokers = new BrokerCluster(options);
-    this.victims = this.#brokers.victims;
-    const { access, bootstrap, racks } = this.#brokers;
+    this.victims = new BrokerCluster(options);
+    const { access, bootstrap, racks } = this.victims;
     const namespace = this.victims.clientNamespace;
-    const where = { environment: { NODE_NO_WARNINGS: '1', ...access }, ...(namespace !== undefined && { namespace }) };
+    const where = { environment: { NODE_NO_WARNINGS: '1', ...access }, namespace };
     this.#observer = startRemote(new URL('./observer-program.ts', import.meta.url), 'observer', where);
     const { directory, seed } = options;
     this.#load = new Load({ directory, seed, namespace, access, bootstrap, racks, topics: loadTopics });
@@ -44,7 +38,7 @@ export class KafkaSubject implements Subject {
   async begin(): Promise<void> {
     await within(limitMs, 'the cluster has not started', this.victims.start());
     const prepared = this.#observer.call('prepare', {
-      bootstrap: this.#brokers.bootstrap,
+      bootstrap: this.victims.bootstrap,
       topics: loadTopics,
       brokers: this.victims.nodes.length,
     });
@@ -82,7 +76,7 @@ export class KafkaSubject implements Subject {
     );
     const figures = {
       ...checked.figures,
-      processes: this.victims.lives,
+      processes: this.victims.processes.length,
       clients: this.#load.hasLibrdkafka ? 'kafkajs and librdkafka' : 'kafkajs, without librdkafka',
       ...(!this.#load.hasNewerGroup && { 'newer groups': 'none: the newest librdkafka cannot be had here' }),
     };
@@ -97,9 +91,8 @@ export class KafkaSubject implements Subject {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    this.#observer.signal('SIGKILL');
-    await Promise.all([this.#observer.ended, this.#load[Symbol.asyncDispose]()]);
-    await this.#brokers[Symbol.asyncDispose]();
+    await Promise.all([this.#observer.kill(), this.#load[Symbol.asyncDispose]()]);
+    await this.victims[Symbol.asyncDispose]();
   }
 
   /** Its own deadline comes first; this one is for an observer that waits for a client that waits forever. */

@@ -1,6 +1,6 @@
 import { setTimeout as elapse } from 'node:timers/promises';
+import { machineNs } from '@streambus-testing/harness';
 import type { Consumer } from 'kafkajs';
-import { machineNs } from '../time/machine-time.ts';
 import { retry } from './kafkajs-connection.ts';
 import { refusalIn } from './kafkajs-failure.ts';
 import type { KafkajsParts } from './kafkajs-producer.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as elapse } from 'node:timers/promises';
 import type { SeededRandom } from '@streambus/runtime/testing';
+import { machineNs } from '@streambus-testing/harness';
 import kafkajs, { type Kafka, type Producer } from 'kafkajs';
-import { machineNs } from '../time/machine-time.ts';
 import type { HistoryLine } from './history-lines.ts';
 import { refusalIn } from './kafkajs-failure.ts';
 import { type LoadTopic, partitionName } from './topics.ts';

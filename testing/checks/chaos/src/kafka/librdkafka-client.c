@@ -3,7 +3,8 @@
  *
  *   librdkafka-client produce   BOOTSTRAP NAME TOPIC PARTITIONS [TOPIC PARTITIONS]...   an idempotent producer
  *   librdkafka-client subscribe BOOTSTRAP NAME GROUP TOPIC PARTITIONS [...]             a member of a group that comes and goes
- *   librdkafka-client assign    BOOTSTRAP NAME GROUP TOPIC PARTITIONS [...]             reads all partitions alone, from the beginning
+ *   librdkafka-client assign    BOOTSTRAP NAME GROUP TOPIC PARTITIONS [...]             reads all partitions alone, from offset 0
+ *   librdkafka-client rewind    BOOTSTRAP NAME GROUP TOPIC PARTITIONS [...]             reads each partition's first record repeatedly
  *
  * Where CLIENT_RACK is set consumers read from the copies in that rack.
  */
@@ -263,6 +264,56 @@ static void consume(const char *bootstrap, int is_alone, double life_ms) {
   fflush(stdout);
 }
 
+/* Starts each stopped partition at a logical offset, which librdkafka resolves with ListOffsets. Returns their number. */
+static int start_at_beginning(rd_kafka_topic_t **topics, rd_kafka_queue_t *queue) {
+  int started = 0;
+  for (int i = 0; i < place_count; i++) {
+    if (places[i].is_owned) continue;
+    printf("assigned %lld %s %s %s/%d\n", now_ns(), name, group, places[i].topic, places[i].partition);
+    if (rd_kafka_consume_start_queue(topics[i], places[i].partition, RD_KAFKA_OFFSET_BEGINNING, queue) != 0)
+      die("it cannot start", rd_kafka_err2str(rd_kafka_last_error()));
+    places[i].is_owned = 1;
+    started++;
+  }
+  return started;
+}
+
+/*
+ * Tests ListOffsets throughout a run. A partition stops after one record, so the jump back that find_starts avoids cannot
+ * show. The program ends only when every start has delivered its record, so a lookup that never succeeds is a finding too.
+ */
+static int rewind_repeatedly(const char *bootstrap) {
+  rd_kafka_conf_t *conf = rd_kafka_conf_new();
+  set(conf, "auto.offset.reset", "earliest");
+  set(conf, "max.partition.fetch.bytes", "1024");
+  rd_kafka_conf_set_error_cb(conf, on_error);
+  rd_kafka_t *client = create(RD_KAFKA_CONSUMER, conf, bootstrap);
+  rd_kafka_queue_t *queue = rd_kafka_queue_new(client);
+  rd_kafka_topic_t *topics[MAX_PLACES];
+  for (int i = 0; i < place_count; i++) topics[i] = rd_kafka_topic_new(client, places[i].topic, NULL);
+  for (int waiting = start_at_beginning(topics, queue); !is_ending || waiting > 0; fflush(stdout)) {
+    rd_kafka_poll(client, 0);
+    rd_kafka_message_t *message = rd_kafka_consume_queue(queue, 100);
+    if (message == NULL) {
+      if (!is_ending) waiting += start_at_beginning(topics, queue);
+      continue;
+    }
+    handle(message);
+    if (!message->err) {
+      struct place *place = find_place(rd_kafka_topic_name(message->rkt), message->partition);
+      if (message->offset != 0) die("the earliest offset is not 0", place->topic);
+      rd_kafka_consume_stop(message->rkt, message->partition);
+      place->is_owned = 0;
+      waiting--;
+    }
+    rd_kafka_message_destroy(message);
+  }
+  rd_kafka_queue_destroy(queue);
+  for (int i = 0; i < place_count; i++) rd_kafka_topic_destroy(topics[i]);
+  rd_kafka_destroy(client);
+  return 0;
+}
+
 int main(int count, char **words) {
   if (count < 6) return 2;
   const char *mode = words[1], *bootstrap = words[2];
@@ -278,6 +329,7 @@ int main(int count, char **words) {
   signal(SIGTERM, end);
   for (const char *letter = name; *letter != '\0'; letter++) srand((unsigned)(rand() + *letter));
   if (is_producer) return produce(bootstrap);
+  if (strcmp(mode, "rewind") == 0) return rewind_repeatedly(bootstrap);
   while (!is_ending) consume(bootstrap, is_alone, is_alone ? 1e12 : 5000 + rand() % 15000);
   return 0;
 }

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runProgram } from '@streambus-testing/harness';
+import { type Child, inNamespace, runProgram, watchChild } from '@streambus-testing/harness';
 import type { LoadTopic } from './topics.ts';
 
 const clientSource = new URL('./librdkafka-client.c', import.meta.url);
@@ -11,7 +11,7 @@ const clientSource = new URL('./librdkafka-client.c', import.meta.url);
 export type LibrdkafkaRole =
   | { readonly does: 'produce' }
   | {
-      readonly does: 'subscribe' | 'assign';
+      readonly does: 'subscribe' | 'assign' | 'rewind';
       readonly group: string;
       readonly rack?: string;
       /** A librdkafka that has the group protocol of KIP-848, to use it. */
@@ -19,13 +19,10 @@ export type LibrdkafkaRole =
     };
 
 /** A process that is a client of librdkafka. */
-export interface LibrdkafkaClient {
+export interface LibrdkafkaClient extends Child {
   readonly role: LibrdkafkaRole;
   /** Lets it finish. @throws Error when it has ended otherwise than it should */
   end(): Promise<void>;
-  /** How it ended: 0 when all went well. */
-  readonly ended: Promise<number | NodeJS.Signals>;
-  kill(): void;
 }
 
 /** Where clients are and whom they ask. */
@@ -47,37 +44,35 @@ export async function buildWithLibrdkafka(directory: string, source: URL = clien
   return built?.code === 0 ? program : undefined;
 }
 
+/** Starts a built program, and appends its output to its history. */
+export function spawnWithHistory(
+  { program, namespace, access, historyPath }: Omit<LibrdkafkaPlace, 'topics'>,
+  args: readonly string[],
+  environment: Readonly<Record<string, string>> = {},
+): Child {
+  const files = [openSync(historyPath, 'a'), openSync(`${historyPath}.stderr`, 'a')];
+  const env = { ...process.env, ...access, ...environment };
+  const child = spawn(...inNamespace(namespace, program, args), { env, stdio: ['ignore', ...files] });
+  for (const file of files) closeSync(file);
+  return watchChild(child);
+}
+
 export function startLibrdkafkaClient(name: string, role: LibrdkafkaRole, place: LibrdkafkaPlace): LibrdkafkaClient {
-  const { program, namespace, bootstrap, access, topics, historyPath } = place;
-  const [command = '', ...parameters] = [
-    ...(namespace === undefined ? [] : ['ip', 'netns', 'exec', namespace]),
-    ...[program, role.does, bootstrap, name, ...(role.does === 'produce' ? [] : [role.group])],
-    ...topics.flatMap((topic) => [topic.name, String(topic.partitions)]),
+  const args = [
+    ...[role.does, place.bootstrap, name, ...(role.does === 'produce' ? [] : [role.group])],
+    ...place.topics.flatMap((topic) => [topic.name, String(topic.partitions)]),
   ];
-  const history = openSync(historyPath, 'w');
-  const messages = openSync(`${historyPath}.stderr`, 'w');
   const { rack, newestLibrary } = role.does === 'produce' ? {} : role;
-  const env = {
-    ...process.env,
-    ...access,
+  const child = spawnWithHistory(place, args, {
     ...(rack !== undefined && { CLIENT_RACK: rack }),
     ...(newestLibrary !== undefined && { LD_PRELOAD: newestLibrary, CLIENT_GROUP_PROTOCOL: 'consumer' }),
-  };
-  const child = spawn(command, parameters, { env, stdio: ['ignore', history, messages] });
-  closeSync(history);
-  closeSync(messages);
-  const ended = new Promise<number | NodeJS.Signals>((resolve) => {
-    child.once('exit', (code, signal) => resolve(signal ?? code ?? 0));
-    child.once('error', () => resolve(1));
   });
-  return {
+  return Object.assign(child, {
     role,
     async end() {
-      child.kill('SIGTERM');
-      const how = await ended;
+      child.signal('SIGTERM');
+      const how = await child.ended;
       if (how !== 0) throw new Error(`${name} has ended with ${how}`);
     },
-    ended,
-    kill: () => void child.kill('SIGKILL'),
-  };
+  });
 }

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { newestLibrdkafka } from '@streambus-testing/ecosystem';
-import { type Remote, startRemote } from '@streambus-testing/harness';
-import { within } from '../processes/deadline.ts';
+import { type Remote, startRemote, within } from '@streambus-testing/harness';
 import type { KafkajsFunctions } from './kafkajs-program.ts';
 import {
   buildWithLibrdkafka,
@@ -37,6 +36,7 @@ const librdkafkaClients: Readonly<Record<string, LibrdkafkaRole>> = {
   'librdkafka-member-1': { does: 'subscribe', group: librdkafkaGroup },
   'librdkafka-member-2': { does: 'subscribe', group: librdkafkaGroup },
   'librdkafka-reader': { does: 'assign', group: 'librdkafka-reader' },
+  'librdkafka-rewinder': { does: 'rewind', group: 'librdkafka-rewinder' },
 };
 
 /** Producers and consumers of both libraries, in processes of their own. */
@@ -47,18 +47,13 @@ export class Load implements AsyncDisposable {
   #librdkafka: readonly LibrdkafkaClient[] = [];
   /** Whether there is a group with the protocol of KIP-848; known when it has begun. */
   hasNewerGroup = false;
-  /** A process that is not told to end does not notice that this process has. */
-  readonly #kill = (): void => {
-    for (const client of this.#librdkafka) client.kill();
-  };
 
   constructor(options: LoadOptions) {
     this.#options = options;
     const { namespace, access } = options;
     const program = new URL('./kafkajs-program.ts', import.meta.url);
-    const where = { environment: { ...environment, ...access }, ...(namespace !== undefined && { namespace }) };
+    const where = { environment: { ...environment, ...access }, namespace };
     this.#kafkajs = startRemote(program, 'clients of kafkajs', where);
-    process.once('exit', this.#kill);
   }
 
   /** Whether librdkafka is part of it; known when it has begun. */
@@ -68,7 +63,9 @@ export class Load implements AsyncDisposable {
 
   /** Who reads everything. */
   get groups(): readonly string[] {
-    const own = this.#librdkafka.flatMap(({ role }) => (role.does === 'produce' ? [] : [role.group]));
+    const own = this.#librdkafka.flatMap(({ role }) =>
+      role.does === 'produce' || role.does === 'rewind' ? [] : [role.group],
+    );
     return [...new Set([kafkajsGroup, ...own])];
   }
 
@@ -113,10 +110,7 @@ export class Load implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    this.#kafkajs.signal('SIGKILL');
-    this.#kill();
-    process.off('exit', this.#kill);
-    await Promise.all([this.#kafkajs.ended, ...this.#librdkafka.map(({ ended }) => ended)]);
+    await Promise.all([this.#kafkajs, ...this.#librdkafka].map((child) => child.kill()));
   }
 
   #historyPath(name: string): string {

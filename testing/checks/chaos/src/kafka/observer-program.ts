@@ -1,9 +1,8 @@
 import { createWriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import { setTimeout as elapse } from 'node:timers/promises';
-import { serveCalls } from '@streambus-testing/harness';
+import { machineMs, serveCalls } from '@streambus-testing/harness';
 import type { Admin, Kafka } from 'kafkajs';
-import { machineMs } from '../time/machine-time.ts';
 import { formatLine, type HistoryLine } from './history-lines.ts';
 import { connectKafkajs } from './kafkajs-connection.ts';
 import { joinWithKafkajs } from './kafkajs-consumer.ts';

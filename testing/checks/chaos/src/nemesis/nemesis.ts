@@ -1,5 +1,5 @@
 import { setTimeout as elapse } from 'node:timers/promises';
-import { machineMs } from '../time/machine-time.ts';
+import { machineMs } from '@streambus-testing/harness';
 import type { Fault } from './fault.ts';
 import type { PlannedFault, Schedule } from './schedule.ts';
 

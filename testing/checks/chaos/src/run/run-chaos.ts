@@ -1,10 +1,10 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { machineMs } from '@streambus-testing/harness';
 import { injectFaults } from '../nemesis/nemesis.ts';
 import type { NemesisKind } from '../nemesis/nemesis-kinds.ts';
 import { planFaults } from '../nemesis/schedule.ts';
-import { machineMs } from '../time/machine-time.ts';
 import { type Availability, measureAvailability } from './availability.ts';
 import type { Subject, Verdict } from './subject.ts';
 

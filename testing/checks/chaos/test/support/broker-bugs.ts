@@ -10,6 +10,14 @@ export const brokerBugs = {
       wrong: 'else this.whenStored(endOffset).then(() => listener.resolve(), (error) => listener.reject(error));',
     },
   ],
+  'earliest-offset-ahead': [
+    // Only the first lookup after a change of leader is wrong.
+    {
+      file: 'internal/kernel/handlers/src/records/list-offsets.ts',
+      right: '? partition.earliestOffset :',
+      wrong: '? Number((partition.listedEpoch ?? 0) < (partition.listedEpoch = partition.leaderEpoch)) :',
+    },
+  ],
   'elect-outside-isr': [
     // The successor of a failed leader is a replica that is not in sync, if there is one.
     {
