@@ -1,5 +1,5 @@
 import { apis, errorCodes } from '@streambus/kafka';
-import { defer, type LogFields, silentLogger } from '@streambus/runtime';
+import { type LogFields, silentLogger } from '@streambus/runtime';
 import { isFull } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { type Cluster, NonRetryableError, RetryAfter, type RunOptions } from '../../src/index.ts';
@@ -71,7 +71,7 @@ it('repeats no finished part of a batch that was being bisected, and skips no ot
   const [topic, group, cluster] = [await real.topic(), unique('g'), real.connect()];
   for (const at of [0, 4, 8]) await cluster.sendAll(topic, numbered(12).slice(at, at + 4));
   const done: number[] = [];
-  const stuck = defer<void>();
+  const stuck = Promise.withResolvers<void>();
   const options = { group, maxRecords: 12, maxWaitMs: hourMs, onError: () => {} };
   const consumer = cluster.runBatches(topic, options, (records) => {
     if (records.length === 12) throw new NonRetryableError('one of them is invalid');
@@ -187,7 +187,7 @@ it('says how to continue after records have expired, and continues in both ways'
 it('logs the failure of a handler that has no onError, besides the process warning', async () => {
   const warnings = collectWarnings();
   const [topic, group] = [await real.topic(), unique('g')];
-  const logged = defer<LogFields>();
+  const logged = Promise.withResolvers<LogFields>();
   const cluster = real.connect({}, { logger: { ...silentLogger, error: (fields) => logged.resolve(fields) } });
   await cluster.send(topic, { value: 'coffee' });
   const err = new NonRetryableError('no beans');

@@ -1,5 +1,4 @@
 import { apis, errorCodes } from '@streambus/kafka';
-import { defer } from '@streambus/runtime';
 import { seedRange } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
@@ -102,7 +101,7 @@ it('keeps aborted records if a seek is made during the abort', async () => {
 });
 
 it('keeps aborted records if an async onError seeks during the retry', async () => {
-  const [retried, sought] = [defer<void>(), defer<void>()];
+  const [retried, sought] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const results = await run(7, {
     async handle(offset, visit) {
       if (offset === 3 && visit > 1) {
