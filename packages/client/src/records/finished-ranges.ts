@@ -79,7 +79,7 @@ export function hasFinishedRanges(metadata: string | null): boolean {
 }
 
 /**
- * Encodes ranges as the metadata of a commit; docs/internals/client.md has the format. If they do not fit, it leaves out
+ * Encodes ranges as the metadata of a commit; docs/internals/subsystems/client.md has the format. If they do not fit, it leaves out
  * the last ones, so that no record is repeated after a later one of its key was skipped.
  *
  * @returns null if there is no range, or none fits

@@ -1,6 +1,6 @@
 /**
  * Decides whether a JoinGroup request may act on a classic group. The first rule that applies wins, so the order of the
- * tables is the ranking of "Refused joins" in docs/internals/group-rebalances.md.
+ * tables is the ranking of "Refused joins" in docs/internals/specifications/rebalances.md.
  */
 
 import type { GroupErrorName } from '../api/errors.ts';

@@ -1,4 +1,4 @@
-/** JoinGroup in a classic group. The specification is docs/internals/group-rebalances.md. */
+/** JoinGroup in a classic group. The specification is docs/internals/specifications/rebalances.md. */
 
 import { assert, randomUuid } from '@streambus/runtime';
 import type { JoinGroupRequest, JoinGroupResponse } from '../api/requests.ts';

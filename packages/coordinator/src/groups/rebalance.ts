@@ -1,6 +1,6 @@
 /**
  * Moves a classic group through the phases of `state/phase.ts`. The request handlers change the members, and then
- * report here what happened. The specification is docs/internals/group-rebalances.md.
+ * report here what happened. The specification is docs/internals/specifications/rebalances.md.
  */
 
 import { assert } from '@streambus/runtime';

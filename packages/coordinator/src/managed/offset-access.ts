@@ -1,6 +1,6 @@
 /**
  * Who may commit and fetch the offsets of a consumer group or a streams group. The specification is
- * docs/internals/group-rebalances.md.
+ * docs/internals/specifications/rebalances.md.
  */
 
 import type { GroupErrorName } from '../api/errors.ts';

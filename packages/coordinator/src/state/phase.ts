@@ -3,7 +3,7 @@ import type { InitialDelay } from './initial-delay.ts';
 
 /**
  * Where a classic group is between two generations, with the data that exists only there. The rules are in
- * docs/internals/group-rebalances.md.
+ * docs/internals/specifications/rebalances.md.
  *
  * ```text
  *             join phase                  a generation with members

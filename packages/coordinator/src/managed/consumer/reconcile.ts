@@ -1,6 +1,6 @@
 /**
  * One step of a member towards its target assignment (KIP-848). The step is chosen as a {@link Move} and then applied.
- * The specification, with its terms, is docs/internals/group-rebalances.md.
+ * The specification, with its terms, is docs/internals/specifications/rebalances.md.
  */
 
 import { assert } from '@streambus/runtime';
