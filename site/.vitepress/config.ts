@@ -21,9 +21,9 @@ const config: UserConfig<DefaultTheme.Config> = defineConfig({
   // The anchors of GitHub, so that a link works in both places.
   markdown: { anchor: { slugify: slug }, attrs: { disable: true }, config: configureMarkdown },
   vite: { build: { chunkSizeWarningLimit: 4000 } },
-  // The methods and properties of a type, and the settings, are headings of the third level.
+  // The methods and properties of a type, the settings and the subtasks of a guide are headings of the third level.
   transformPageData: ({ relativePath, frontmatter }) => {
-    if (/^api\/|-settings\.md$/.test(relativePath)) frontmatter['outline'] = [2, 3];
+    if (/^(api|guides)\/|-settings\.md$/.test(relativePath)) frontmatter['outline'] = [2, 3];
   },
   // Otherwise each of several hundred pages would repeat the list of all pages.
   metaChunk: true,
@@ -55,7 +55,9 @@ function configureMarkdown({ core, renderer: { rules }, utils }: MarkdownRendere
     // A long name, such as that of a setting or a metric, may wrap between its parts.
     const code = utils
       .escapeHtml(tokens[index]?.content ?? '')
-      .replaceAll(/\S{25,}/g, (name) => name.replaceAll(/[._/](?=\w)/g, '$&<wbr>'));
+      .replaceAll(/\S{25,}/g, (name) => name.replaceAll(/[._/](?=\w)/g, '$&<wbr>'))
+      // A flag stays with its dashes.
+      .replaceAll(/--\w+/g, '<span style="white-space: nowrap">$&</span>');
     // Vue would evaluate `{{ … }}`.
     return `<code v-pre>${code}</code>`;
   };

@@ -169,5 +169,5 @@ export const brokerFailures: readonly Row[] = [
   ...Object.entries(faults).map(([name, label]) =>
     row(`${label}, librdkafka`, `${name}-librdkafka`, 'longestMs', kafka.system),
   ),
-  row('silent machine, `@streambus/client`', 'silent-client', 'longestMs', kafka.system),
+  row('silent machine, our client', 'silent-client', 'longestMs', kafka.system),
 ];
