@@ -7,7 +7,7 @@ import { dataFilesBelow, runDataFile } from './conformance/run-file.ts';
 /** The recordings belong to etcd, so they are not in this repository. They are the test data of this Go module. */
 const etcdRaft = 'go.etcd.io/raft/v3@v3.7.0';
 
-/** Here a leader that removes itself names a successor, which etcd's does not (docs/internals/raft-and-etcd.md). */
+/** Here a leader that removes itself names a successor, which etcd's does not (docs/internals/specifications/raft.md). */
 const withHandover = ['confchange_v1_remove_leader_stepdown.txt', 'confchange_v2_replace_leader_stepdown.txt'];
 
 if (spawnSync('go', ['version']).error !== undefined) {

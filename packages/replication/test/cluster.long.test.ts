@@ -22,8 +22,8 @@ describe('replicas whose brokers die, are cut off and hear late', () => {
       acknowledged += report.acknowledged;
       leaderEpochs += report.leaderEpochs;
     }
-    // Something was at stake, though not in each seed.
-    if (seeds.length === 1) return;
+    // Something was at stake. Fewer seeds than the default can miss these averages.
+    if (seeds.length < 40) return;
     expect(acknowledged).toBeGreaterThan(10 * seeds.length);
     expect(leaderEpochs).toBeGreaterThan(2 * seeds.length);
   });

@@ -1,7 +1,9 @@
-/** `pnpm sim --seed N --trace`, `pnpm sim --seeds N`: runs whole clusters from seeds. Ends with 1 if something did not hold. */
+/** `npm run sim`: runs simulations from seeds. Exits with 1 if a seed fails, and with 2 for wrong arguments. */
 import { run } from './src/cli/command.ts';
 
 const args = process.argv.slice(2);
 // pnpm hands on the `--` in front of what is meant for the script.
 if (args[0] === '--') args.shift();
-process.exit(await run(args));
+const exitCode = await run(args);
+// A pipe takes a long trace in parts.
+process.stdout.write('', () => process.exit(exitCode));

@@ -57,7 +57,7 @@ export function describeMessageType(type: MessageType): string {
 export function describeMessage(message: Message): readonly string[] {
   const { from, to, type, term, logTerm, index } = message;
   let head = `${target(from)}->${target(to)} ${describeMessageType(type)} Term:${term} Log:${logTerm}/${index}`;
-  // Elections also report a committed position here, which etcd's do not (docs/internals/raft-and-etcd.md).
+  // Elections also report a committed position here, which etcd's do not (docs/internals/specifications/raft.md).
   const { commit, rejectHint } = /vote/i.test(messageTypeName(type)) ? { commit: 0, rejectHint: 0 } : message;
   if (message.reject) head += ` Rejected (Hint: ${rejectHint})`;
   if (commit !== 0) head += ` Commit:${commit}`;

@@ -167,7 +167,7 @@ function staysInsideNode({ from, to }: Message): boolean {
 }
 
 /**
- * In the recordings a snapshot alone does not set `MustSync`. Here it must (docs/internals/raft-and-etcd.md), so for
+ * In the recordings a snapshot alone does not set `MustSync`. Here it must (docs/internals/specifications/raft.md), so for
  * such a batch the flag is printed as the rest of the batch requires it.
  */
 function withRecordedSyncFlag(ready: Ready, { storage }: InteractionNode): Ready {

@@ -1,5 +1,6 @@
+import { seedCount } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
-import { allowLongSwarms, expectPassingSwarm, scale, zerosOf } from './support/swarms.ts';
+import { allowLongSwarms, expectPassingSwarm, zerosOf } from './support/swarms.ts';
 
 allowLongSwarms();
 
@@ -11,13 +12,13 @@ const ofOthers = [
 ];
 
 it('whole brokers with Kafka clients lose nothing that was acknowledged', async () => {
-  await expectPassingSwarm(['everything'], 10 * scale, ({ brokerFigures }) =>
+  await expectPassingSwarm(['everything'], seedCount(10), ({ brokerFigures }) =>
     zerosOf(brokerFigures).filter((name) => !ofOthers.includes(name)),
   );
 });
 
 it('in groups that the coordinator assigns, no partition has two owners, and each has one soon', async () => {
-  const { runs, brokerFigures } = await expectPassingSwarm(['groups'], 20 * scale);
+  const { runs, brokerFigures } = await expectPassingSwarm(['groups'], seedCount(20));
   expect(brokerFigures.settledGroups).toBe(runs);
   expect(brokerFigures.recordsDelivered).toBeGreaterThan(runs);
 });

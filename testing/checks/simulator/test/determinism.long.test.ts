@@ -1,24 +1,24 @@
+import { firstSeed } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { runProductSwarm } from '../src/product/product-swarm.ts';
 import { runSeed } from '../src/run/run-seed.ts';
 import { configurationOf } from '../src/setup/draw-configuration.ts';
 import { runSwarm } from '../src/swarm/swarm.ts';
-import { testSeed } from './support/test-seed.ts';
 import { expectSameTraceTwice } from './support/trace-twice.ts';
 
-it.each([0, 1, 2, 3].map((at) => testSeed + at))('seed %d gives the same trace twice', (seed) =>
+it.each([0, 1, 2, 3].map((at) => firstSeed + at))('seed %d gives the same trace twice', (seed) =>
   expectSameTraceTwice(seed),
 );
 
-it.each([testSeed, testSeed + 1])('seed %d of whole brokers gives the same trace twice', (seed) =>
+it.each([firstSeed, firstSeed + 1])('seed %d of whole brokers gives the same trace twice', (seed) =>
   expectSameTraceTwice(seed, 'brokers'),
 );
 
-it(`a seed runs the same way with and without a trace, and on another thread (TEST_SEED=${testSeed})`, async () => {
-  const traced = await runSeed(testSeed, { configuration: configurationOf(testSeed), print() {}, messages: true });
+it(`a seed runs the same way with and without a trace, and on another thread (TEST_SEED=${firstSeed})`, async () => {
+  const traced = await runSeed(firstSeed, { configuration: configurationOf(firstSeed), print() {}, messages: true });
   const digests: number[] = [];
   await runSwarm({
-    from: testSeed,
+    from: firstSeed,
     seeds: 2,
     maxMs: Number.POSITIVE_INFINITY,
     workers: 1,
@@ -30,14 +30,14 @@ it(`a seed runs the same way with and without a trace, and on another thread (TE
   expect(second).not.toBe(first);
 });
 
-it(`a seed of the whole product runs the same way with and without a trace, whatever ran before it (TEST_SEED=${testSeed})`, async () => {
+it(`a seed of the whole product runs the same way with and without a trace, whatever ran before it (TEST_SEED=${firstSeed})`, async () => {
   const digestsOf = async (from: number, seeds: number, wantsTrace: boolean): Promise<readonly number[]> => {
     const digests: number[] = [];
     const range = { from, seeds, maxMs: Number.POSITIVE_INFINITY, workers: 1 };
     await runProductSwarm({ ...range, wantsTrace, stopAtFirst: false, onReport: ({ digest }) => digests.push(digest) });
     return digests;
   };
-  const [all, last] = await Promise.all([digestsOf(testSeed, 5, false), digestsOf(testSeed + 2, 3, true)]);
+  const [all, last] = await Promise.all([digestsOf(firstSeed, 5, false), digestsOf(firstSeed + 2, 3, true)]);
   expect(new Set(all).size).toBe(5);
   expect(last).toEqual(all.slice(2));
 });

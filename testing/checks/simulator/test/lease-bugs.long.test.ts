@@ -1,15 +1,15 @@
+import { firstSeed } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { runLeaseSwarm } from '../src/leases/lease-swarm.ts';
 import { leaseBugs } from '../src/plant/lease-bugs.ts';
-import { testSeed } from './support/test-seed.ts';
 
 it.each(Object.entries(leaseBugs).map(([name, bug]) => ({ name, ...bug })))(
   'the simulation of leases and delays finds $name: $what',
   async ({ name, shows }) => {
-    const range = { from: testSeed, seeds: 500, maxMs: Number.POSITIVE_INFINITY, workers: 1 };
+    const range = { from: firstSeed, seeds: 500, maxMs: Number.POSITIVE_INFINITY, workers: 1 };
     const { failed, seeds } = await runLeaseSwarm({ ...range, planted: name, stopAtFirst: true });
     const messages = failed.map(({ way, message }) => `${way}: ${message}`);
     console.log(`${name}: within ${seeds} seeds: ${messages.join('; ')}`);
-    expect(messages, `TEST_SEED=${testSeed}`).toContainEqual(expect.stringMatching(shows));
+    expect(messages, `TEST_SEED=${firstSeed}`).toContainEqual(expect.stringMatching(shows));
   },
 );

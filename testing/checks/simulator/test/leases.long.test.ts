@@ -1,11 +1,11 @@
+import { firstSeed, seedCount } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { describeLeaseFailure, runLeaseSwarm } from '../src/leases/lease-swarm.ts';
-import { testSeed } from './support/test-seed.ts';
 
-const seeds = 20 * Number(process.env['TEST_SWARM_SCALE'] ?? 1);
+const seeds = seedCount(20);
 
 it(`every way to consume keeps its lease, and slowness costs only time, in ${seeds} seeds`, async () => {
-  const range = { from: testSeed, seeds, maxMs: Number.POSITIVE_INFINITY, workers: 1 };
+  const range = { from: firstSeed, seeds, maxMs: Number.POSITIVE_INFINITY, workers: 1 };
   const tally = await runLeaseSwarm({ ...range, stopAtFirst: false });
   expect({ ...tally, failed: tally.failed.map(describeLeaseFailure) }).toEqual({ seeds, failed: [] });
 });

@@ -1,8 +1,8 @@
+import { firstSeed } from '@streambus/runtime/seeds';
 import { expect, it, vi } from 'vitest';
 import { plantedBugs } from '../src/plant/planted-bugs.ts';
 import { runSwarm } from '../src/swarm/swarm.ts';
 import { everyFocus, kindsOf, seedsPerChange } from './support/swarms.ts';
-import { testSeed } from './support/test-seed.ts';
 
 vi.setConfig({ testTimeout: 900_000 });
 
@@ -100,7 +100,7 @@ const brokenInvariants: Readonly<Record<string, readonly string[]>> = {
   'delivery-limit-ignored': ['Work Queue'],
 };
 
-const common = { from: testSeed, maxMs: Number.POSITIVE_INFINITY, workers: 1 } as const;
+const common = { from: firstSeed, maxMs: Number.POSITIVE_INFINITY, workers: 1 } as const;
 
 it.each(Object.entries(plantedBugs).map(([name, bug]) => ({ name, ...bug })))(
   'the simulation finds $name: $what',
@@ -115,7 +115,7 @@ it.each(Object.entries(plantedBugs).map(([name, bug]) => ({ name, ...bug })))(
     });
     const [first] = failed;
     console.log(`${name}: run ${runs}, seed ${first?.seed}: ${first?.message}`);
-    expect(brokenInvariants[name], `TEST_SEED=${testSeed}, seed ${first?.seed}`).toContain(first?.invariant);
+    expect(brokenInvariants[name], `TEST_SEED=${firstSeed}, seed ${first?.seed}`).toContain(first?.invariant);
   },
 );
 

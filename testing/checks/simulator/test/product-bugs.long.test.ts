@@ -1,7 +1,7 @@
+import { firstSeed } from '@streambus/runtime/seeds';
 import { expect, it, vi } from 'vitest';
 import { productBugs } from '../src/plant/product-bugs.ts';
 import { describeProductFailure, runProductSwarm } from '../src/product/product-swarm.ts';
-import { testSeed } from './support/test-seed.ts';
 
 vi.setConfig({ testTimeout: 900_000 });
 
@@ -11,6 +11,7 @@ vi.setConfig({ testTimeout: 900_000 });
  */
 const knownSeeds: Readonly<Record<string, number>> = {
   'empty-listing-expires': 320,
+  'losses-not-logged': 23,
   'empty-abort-hides': 34,
   'stop-at-stable-offset': 58,
   'cleaning-by-old-metadata': 10_346,
@@ -26,6 +27,7 @@ const knownSeeds: Readonly<Record<string, number>> = {
 /** How each bug must show. Any other violation, such as a crash of the planted code, says nothing about the checks. */
 const brokenInvariants: Readonly<Record<string, readonly string[]>> = {
   'empty-listing-expires': ['Committed Records Stay'],
+  'losses-not-logged': ['Every Loss Is Named'],
   'empty-abort-hides': ['Committed Records Stay'],
   'stop-at-stable-offset': ['Success Is True'],
   'cleaning-by-old-metadata': ['Operations Complete', 'Committed Records Stay', 'Copies Are Complete'],
@@ -38,7 +40,7 @@ const brokenInvariants: Readonly<Record<string, readonly string[]>> = {
   'failback-repeats-runs': ['Each Run Is Sent Once'],
 };
 const withinSeeds = 20_000;
-const common = { from: testSeed, maxMs: Number.POSITIVE_INFINITY, workers: 1, stopAtFirst: true } as const;
+const common = { from: firstSeed, maxMs: Number.POSITIVE_INFINITY, workers: 1, stopAtFirst: true } as const;
 const found = new Set<number>();
 
 it.each(Object.entries(productBugs).map(([name, { what }]) => ({ name, what })))(
@@ -52,8 +54,10 @@ it.each(Object.entries(productBugs).map(([name, { what }]) => ({ name, what })))
     });
     const [first] = failed;
     console.log(`${name}: run ${runs}, seed ${first?.seed}: ${first?.violation?.message}`);
-    expect(failed, `TEST_SEED=${testSeed}`).toHaveLength(1);
-    expect(brokenInvariants[name], `TEST_SEED=${testSeed}, seed ${first?.seed}`).toContain(first?.violation?.invariant);
+    expect(failed, `TEST_SEED=${firstSeed}`).toHaveLength(1);
+    expect(brokenInvariants[name], `TEST_SEED=${firstSeed}, seed ${first?.seed}`).toContain(
+      first?.violation?.invariant,
+    );
     // This is what a bug looks like that cannot be planted in a module which is loaded on demand.
     expect(first?.violation?.message).not.toContain('cannot be planted');
     for (const { seed } of failed) found.add(seed);

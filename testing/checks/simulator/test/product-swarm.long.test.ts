@@ -1,5 +1,6 @@
+import { seedCount } from '@streambus/runtime/seeds';
 import { it } from 'vitest';
-import { allowLongSwarms, expectPassingProduct, scale } from './support/swarms.ts';
+import { allowLongSwarms, expectPassingProduct } from './support/swarms.ts';
 
 allowLongSwarms();
 
@@ -11,5 +12,5 @@ const checked = [
 ] as const;
 
 it('readers of the whole product get what is committed, and every reported success is true', async () => {
-  await expectPassingProduct(50 * scale, ({ counts }) => checked.filter((kind) => counts[kind] === undefined));
+  await expectPassingProduct(seedCount(50), ({ counts }) => checked.filter((kind) => counts[kind] === undefined));
 });

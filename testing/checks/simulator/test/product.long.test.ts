@@ -1,9 +1,9 @@
+import { firstSeed } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { describeProductFailure, describeProductTally, runProductSwarm } from '../src/product/product-swarm.ts';
-import { testSeed } from './support/test-seed.ts';
 
 it('a seed of the whole product passes, and the summary names what it has not done', async () => {
-  const range = { from: testSeed, seeds: 1, maxMs: Number.POSITIVE_INFINITY, workers: 1 };
+  const range = { from: firstSeed, seeds: 1, maxMs: Number.POSITIVE_INFINITY, workers: 1 };
   const tally = await runProductSwarm({ ...range, stopAtFirst: false });
   expect(tally.failed.map(describeProductFailure)).toEqual([]);
   expect(tally.counts['records acknowledged']).toBeGreaterThan(0);

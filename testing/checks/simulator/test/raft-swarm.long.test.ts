@@ -1,10 +1,11 @@
+import { seedCount } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
-import { allowLongSwarms, expectPassingSwarm, scale, zerosOf } from './support/swarms.ts';
+import { allowLongSwarms, expectPassingSwarm, zerosOf } from './support/swarms.ts';
 
 allowLongSwarms();
 
 it('registers and metadata keep every invariant under every kind of fault', async () => {
-  const tally = await expectPassingSwarm(['raft'], 200 * scale, ({ absentFaults, figures }) => [
+  const tally = await expectPassingSwarm(['raft'], seedCount(200), ({ absentFaults, figures }) => [
     ...absentFaults,
     ...zerosOf(figures),
   ]);

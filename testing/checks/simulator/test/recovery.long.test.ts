@@ -1,12 +1,12 @@
+import { firstSeed, seedCount } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { recoveryBugs } from '../src/plant/recovery-bugs.ts';
 import { describeProductFailure, neverHappened, runProductSwarm } from '../src/product/product-swarm.ts';
-import { testSeed } from './support/test-seed.ts';
 
-const minSeeds = 30 * Number(process.env['TEST_SWARM_SCALE'] ?? 1);
+const minSeeds = seedCount(30);
 const common = {
   subject: 'recovery',
-  from: testSeed,
+  from: firstSeed,
   maxMs: Number.POSITIVE_INFINITY,
   workers: 1,
   stopAtFirst: true,
@@ -29,7 +29,7 @@ it.each(Object.entries(recoveryBugs).map(([name, bug]) => ({ name, ...bug })))(
     console.log(`${name}: within ${runs} seeds: ${failed[0]?.violation?.message}`);
     expect(
       failed.map(({ violation }) => violation?.invariant),
-      `TEST_SEED=${testSeed}`,
+      `TEST_SEED=${firstSeed}`,
     ).toEqual([violates]);
   },
 );

@@ -1,32 +1,25 @@
+import { firstSeed, seedCount } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { demotionBugs } from '../src/plant/demotion-bugs.ts';
 import { neverHappened, runProductSwarm } from '../src/product/product-swarm.ts';
 import { healthyKinds, lastingFaultKinds } from '../src/setup/sick-kinds.ts';
 import { runSwarm } from '../src/swarm/swarm.ts';
-import {
-  allowLongSwarms,
-  expectPassingIncidents,
-  expectPassingSwarm,
-  kindsOf,
-  scale,
-  zerosOf,
-} from './support/swarms.ts';
-import { testSeed } from './support/test-seed.ts';
+import { allowLongSwarms, expectPassingIncidents, expectPassingSwarm, kindsOf, zerosOf } from './support/swarms.ts';
 
 allowLongSwarms();
 
 it('every kind of call meets its bounds, with each fault of the controller and of another broker', async () => {
-  expect(neverHappened(await expectPassingIncidents('sick', 2 * lastingFaultKinds.length * scale))).toEqual([]);
+  expect(neverHappened(await expectPassingIncidents('sick', seedCount(2 * lastingFaultKinds.length)))).toEqual([]);
 });
 
 it('no broker of a healthy cluster is demoted', async () => {
-  expect(neverHappened(await expectPassingIncidents('healthy', 4 * healthyKinds.length * scale))).toEqual([]);
+  expect(neverHappened(await expectPassingIncidents('healthy', seedCount(4 * healthyKinds.length)))).toEqual([]);
 });
 
 it('a second fault during a demotion, or on the way back, violates no invariant', async () => {
   await expectPassingSwarm(
     ['demotions'],
-    20 * scale,
+    seedCount(20),
     ({ brokerFigures: { faultsWhileDemoted, faultsWhileRecovering, secondSlowBrokers } }) =>
       zerosOf({ faultsWhileDemoted, faultsWhileRecovering, secondSlowBrokers }),
   );
@@ -35,7 +28,7 @@ it('a second fault during a demotion, or on the way back, violates no invariant'
 it.each(Object.entries(demotionBugs).map(([name, bug]) => ({ name, ...bug })))(
   'the simulation finds $name: $what',
   async ({ name, violates, foundBy }) => {
-    const options = { from: testSeed, seeds: 200, maxMs: Infinity, workers: 1, stopAtFirst: true, planted: name };
+    const options = { from: firstSeed, seeds: 200, maxMs: Infinity, workers: 1, stopAtFirst: true, planted: name };
     const failed =
       foundBy === 'healthy'
         ? (await runProductSwarm({ ...options, subject: foundBy })).failed.map(({ seed, violation }) => ({
@@ -46,7 +39,7 @@ it.each(Object.entries(demotionBugs).map(([name, bug]) => ({ name, ...bug })))(
     console.log(`${name}: seed ${failed[0]?.seed}: ${failed[0]?.message}`);
     expect(
       failed.map(({ invariant }) => invariant),
-      `TEST_SEED=${testSeed}`,
+      `TEST_SEED=${firstSeed}`,
     ).toEqual([violates]);
   },
 );

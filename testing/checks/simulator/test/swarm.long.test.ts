@@ -1,3 +1,4 @@
+import { seedCount } from '@streambus/runtime/seeds';
 import { it } from 'vitest';
 import {
   allowLongSwarms,
@@ -9,7 +10,7 @@ import {
 } from './support/swarms.ts';
 
 /* A few seeds of every kind, for each change. The files `*-swarm.long.test.ts` run enough to check that no swarm is idle. */
-const seeds = Number(process.env['TEST_SIMULATED_SEEDS'] ?? seedsPerChange);
+const seeds = seedCount(seedsPerChange);
 allowLongSwarms();
 
 it(`Raft and brokers: every invariant holds in ${seeds} seeds`, async () => {

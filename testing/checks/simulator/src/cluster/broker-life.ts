@@ -134,8 +134,10 @@ function portsOf({ member, process, watch, cluster }: LifeParts) {
     compression,
     disk: member.disk.portOf(process),
     network: cluster.network.portOf(process, member.machine),
-    logger: withErrorLines(cluster.trace.loggerOf(process.name) ?? silentLogger, (message, fields) => {
-      cluster.observer.onErrorLine(watch, message, fields);
-    }),
+    logger: withErrorLines(
+      cluster.trace.loggerOf(process.name) ?? silentLogger,
+      (message, fields) => cluster.observer.onErrorLine(watch, message, fields),
+      (message, fields) => cluster.observer.onWarningLine?.(message, fields),
+    ),
   };
 }

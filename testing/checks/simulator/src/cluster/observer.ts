@@ -24,4 +24,5 @@ export interface ClusterObserver {
   onBrokerFailed(node: NodeWatch, error: Error): void;
   /** A whole broker logs that something is wrong. */
   onErrorLine(node: NodeWatch, message: string, fields: LogFields): void;
+  onWarningLine?(message: string, fields: LogFields): void;
 }

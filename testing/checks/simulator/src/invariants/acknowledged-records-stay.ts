@@ -27,7 +27,7 @@ export const acknowledgedRecordsStay: CreateInvariant = (violated) => {
         const other = known.get(offset);
         if (other !== undefined && other !== value) {
           violated(
-            `broker ${broker} acknowledges ${value} at ${offset} of ${partition}, where ${other} was acknowledged`,
+            `${broker === 0 ? 'a broker' : `broker ${broker}`} acknowledges ${value} at ${offset} of ${partition}, where ${other} was acknowledged`,
           );
         }
         known.set(offset, value);

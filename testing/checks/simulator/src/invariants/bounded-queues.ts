@@ -3,7 +3,7 @@ import type { CreateInvariant } from './invariant.ts';
 /** Whatever waits, waits within its bounds. */
 export const boundedQueues: CreateInvariant = (violated) => ({
   name: 'Bounded Queues',
-  source: 'ARCHITECTURE.md',
+  source: 'docs/internals/rules.md',
   onGauges({ id }, { status, transport, node, channels, maxProposalBytes }) {
     const { queuedProposalBytes, waitingReads, sessions } = status;
     // One proposal is always taken, however large.

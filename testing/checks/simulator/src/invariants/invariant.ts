@@ -92,6 +92,8 @@ export interface Invariant extends Partial<KafkaObserver> {
   onStableOffset?(node: NodeWatch, stable: StableOffset): void;
   /** Brokers are healed and have converged: all replicas of one partition after the other. */
   onReplicas?(replicas: readonly ReplicaContents[]): void;
+  /** Brokers have converged: the records that they store as accepted or archived for a share group. */
+  onShareState?(group: string, partition: string, isFinished: (offset: number) => boolean): void;
   /** A look at everything that can be counted, once in a virtual second. */
   onGauges?(node: NodeWatch, gauges: NodeGauges): void;
   /** The cluster is healed, has converged and is quiet. */

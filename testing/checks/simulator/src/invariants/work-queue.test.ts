@@ -15,18 +15,24 @@ it('reports a skipped record only once its redelivery is overdue', () => {
 });
 
 it.for([
-  { isProcessed: true, failure: undefined },
-  { isProcessed: false, failure: 'offset 0 was delivered 1 times, and never again' },
-])('expects a record again after a failed attempt, unless a client has processed it: $isProcessed', (run) => {
-  let failure: string | undefined;
-  const invariant = workQueue((message) => {
-    failure = message;
-  });
-  const range = { group: 'mailers', partition: 'mails-0', firstOffset: 0, lastOffset: 0 };
-  const delivery = { ...range, deliveryCount: 1, reportsAttempts: true, atMs: 1000 };
-  invariant.onDelivered?.(delivery);
-  if (run.isProcessed) invariant.onAccepted?.({ ...range, isSure: false });
-  invariant.onDelivered?.(delivery);
-  invariant.onSettled?.('mailers', [], 20_000);
-  expect(failure).toBe(run.failure && `mailers mails-0: ${run.failure}`);
-});
+  { isProcessed: true, isFinished: true, failure: undefined },
+  { isProcessed: true, isFinished: false, failure: 'offset 0 is neither finished nor delivered again' },
+  { isProcessed: false, isFinished: true, failure: 'offset 0 was delivered 1 times, and never again' },
+])(
+  'expects a record again after a failed attempt, unless it is processed ($isProcessed) and finished ($isFinished)',
+  (run) => {
+    let failure: string | undefined;
+    const invariant = workQueue((message) => {
+      failure = message;
+    });
+    const range = { group: 'mailers', partition: 'mails-0', firstOffset: 0, lastOffset: 0 };
+    const delivery = { ...range, deliveryCount: 1, reportsAttempts: true, atMs: 1000 };
+    invariant.onDelivered?.(delivery);
+    if (run.isProcessed) invariant.onAccepted?.({ ...range, isSure: false });
+    invariant.onDelivered?.(delivery);
+    invariant.onSettled?.('mailers', [], 20_000);
+    invariant.onShareState?.('mailers', 'mails-0', () => run.isFinished);
+    invariant.atEnd?.([]);
+    expect(failure).toBe(run.failure && `mailers mails-0: ${run.failure}`);
+  },
+);

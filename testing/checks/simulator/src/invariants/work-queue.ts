@@ -8,6 +8,8 @@ interface RecordState {
   lostFetches: number;
   /** An acceptance without a response may have been stored. */
   end: 'none' | 'perhaps' | 'accepted';
+  /** The client remembers an unconfirmed acceptance, and repeats it without its handler if it gets the record again. */
+  isRemembered: boolean;
 }
 
 interface QueueState {
@@ -30,6 +32,8 @@ const maxCrashDelayMs = 10_000;
 export const workQueue: CreateInvariant = (violated) => {
   /** By group and partition. */
   const queues = new Map<string, QueueState>();
+  /** Overdue offsets that no handler has to see again, by group and partition. The brokers must have finished them. */
+  const unconfirmed = new Map<string, readonly number[]>();
   const queueOf = (group: string, partition: string): QueueState => {
     const key = `${group} ${partition}`;
     const queue = queues.get(key) ?? { records: new Map<number, RecordState>(), lostFetches: 0 };
@@ -43,15 +47,25 @@ export const workQueue: CreateInvariant = (violated) => {
       const { records, lostFetches } = queueOf(group, partition);
       if (reportsAttempts) queueOf(group, partition).countsCrashes = true;
       for (let offset = firstOffset; offset <= lastOffset; offset++) {
-        const { deliveries = 0, end = 'none', firstDeliveredAtMs = atMs } = records.get(offset) ?? {};
+        const {
+          deliveries = 0,
+          end = 'none',
+          firstDeliveredAtMs = atMs,
+          isRemembered = false,
+        } = records.get(offset) ?? {};
         const where = `offset ${offset} of ${partition}`;
         if (end === 'accepted') violated(`${where} is delivered again, after a member has accepted it`);
         const counted = reportsAttempts ? deliveryCount : Math.max(deliveries + 1, deliveryCount);
         if (counted > deliveryLimit)
           violated(`${where} is delivered for the ${deliveries + 1}th time, and its count is ${deliveryCount}`);
-        // The client remembers an unconfirmed acceptance, and repeats it without its handler if it gets the record again.
-        const next = reportsAttempts && end === 'perhaps' ? end : 'none';
-        records.set(offset, { deliveries: counted, firstDeliveredAtMs, deliveredAtMs: atMs, lostFetches, end: next });
+        records.set(offset, {
+          deliveries: counted,
+          firstDeliveredAtMs,
+          deliveredAtMs: atMs,
+          lostFetches,
+          end: 'none',
+          isRemembered: reportsAttempts === true && (isRemembered || end === 'perhaps'),
+        });
       }
     },
     onFetchLost(group, partition) {
@@ -74,12 +88,28 @@ export const workQueue: CreateInvariant = (violated) => {
           const followsGap = at > 0 && offsets[at - 1] !== offset - 1;
           if (followsGap && atMs - record.firstDeliveredAtMs > withinMs)
             violated(`${where}: no record was given offset ${offset - 1}`);
-          if (record.end !== 'none' || atMs - record.deliveredAtMs <= withinMs) continue;
-          const { deliveries } = record;
-          if (deliveries + lostFetches - record.lostFetches < deliveryLimit)
-            violated(`${where}: offset ${offset} was delivered ${deliveries} times, and never again`);
         }
+        const overdue = [...records].filter(([, record]) => atMs - record.deliveredAtMs > withinMs);
+        const isOwed = (record: RecordState): boolean =>
+          record.end === 'none' && record.deliveries + lostFetches - record.lostFetches < deliveryLimit;
+        for (const [offset, { deliveries }] of overdue.filter(([, record]) => isOwed(record) && !record.isRemembered))
+          violated(`${where}: offset ${offset} was delivered ${deliveries} times, and never again`);
+        // All members may have moved to other topics.
+        const isConsumed = [...records.values()].some((record) => atMs - record.deliveredAtMs < redeliveredWithinMs);
+        const open = overdue.filter(([, record]) => isOwed(record) || (isConsumed && record.end !== 'accepted'));
+        unconfirmed.set(
+          where,
+          open.map(([offset]) => offset),
+        );
       }
+    },
+    onShareState(group, partition, isFinished) {
+      const where = `${group} ${partition}`;
+      unconfirmed.set(where, unconfirmed.get(where)?.filter((offset) => !isFinished(offset)) ?? []);
+    },
+    atEnd() {
+      for (const [where, [offset]] of unconfirmed)
+        if (offset !== undefined) violated(`${where}: offset ${offset} is neither finished nor delivered again`);
     },
   };
 };

@@ -171,7 +171,7 @@ export class Producer {
     );
     const appended = response?.responses[0]?.partitionResponses[0];
     const error = appended === undefined ? 'no response' : errorName(appended.errorCode);
-    note(() => `${what} by broker ${leader}: ${error}${appended && ` at ${appended.baseOffset}`}`);
+    note(() => `${what} by broker ${leader}: ${error}${appended ? ` at ${appended.baseOffset}` : ''}`);
     if (appended === undefined || (error !== 'NONE' && error !== 'DUPLICATE_SEQUENCE_NUMBER')) return false;
     const baseOffset = appended.baseOffset < 0 ? undefined : appended.baseOffset;
     observer.onAcknowledged(batch, { broker: leader, baseOffset });

@@ -173,7 +173,7 @@ export class Reader {
     note(() => {
       const came = result && `${result.records?.length ?? 0} bytes below ${result.highWatermark}`;
       const what = `${topic}-${partition} from ${fetchOffset} in epoch ${leaderEpoch} by broker ${broker}`;
-      return `${what}: ${result === undefined ? 'no response' : errorName(result.errorCode)}, ${came}`;
+      return `${what}: ${result === undefined ? 'no response' : `${errorName(result.errorCode)}, ${came}`}`;
     });
     return result;
   }

@@ -1,3 +1,4 @@
+import { replayCommand } from '../swarm/replay-command.ts';
 import { runOnWorkers, type SeedRange } from '../swarm/worker-pool.ts';
 import type { LeaseFailure } from './run-ways.ts';
 
@@ -24,6 +25,11 @@ export async function runLeaseSwarm(options: LeaseSwarmOptions): Promise<{ seeds
   return tally;
 }
 
-export function describeLeaseFailure({ seed, way, message }: LeaseFailure): string {
-  return `FAILED: ${way}: ${message} (pnpm sim --subject leases --seed ${seed} --trace)`;
+export function describeLeaseFailure({
+  seed,
+  way,
+  message,
+  planted,
+}: LeaseFailure & Pick<LeaseSwarmOptions, 'planted'>): string {
+  return `FAILED: ${way}: ${message}\n  ${replayCommand({ subject: 'leases', seed, plant: planted, trace: true })}`;
 }

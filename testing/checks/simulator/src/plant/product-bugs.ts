@@ -28,6 +28,17 @@ export const productBugs: Readonly<Record<string, ProductBug>> = {
       },
     ],
   },
+  'losses-not-logged': {
+    what: 'only the response of a forced stop lists its losses',
+    needs: ['mirrors', 'fail over and back'],
+    edits: [
+      {
+        file: 'internal/services/mirror/src/requests/accepted-losses.ts',
+        right: 'at < losses.length;',
+        wrong: 'false;',
+      },
+    ],
+  },
   'empty-abort-hides': {
     what: 'in the store, an abort marker without records hides the earlier transactions of its producer',
     needs: ['remote storage', 'transactions'],

@@ -1,5 +1,6 @@
 import { productBugs } from '../plant/product-bugs.ts';
 import { healthyKinds, lastingFaultKinds, type SickChoice, victimKinds } from '../setup/sick-kinds.ts';
+import { replayCommand } from '../swarm/replay-command.ts';
 import { runOnWorkers, type SeedRange } from '../swarm/worker-pool.ts';
 import type { ProductReport, ProductSubject } from './run/run-product.ts';
 import { type Counted, countedKinds } from './setup/kinds.ts';
@@ -17,7 +18,7 @@ export interface ProductWorkerSettings {
 }
 
 /** A report with the lines of its trace, if that was asked for. */
-export interface TracedReport extends ProductReport, Pick<ProductWorkerSettings, 'choice'> {
+export interface TracedReport extends ProductReport, Pick<ProductWorkerSettings, 'choice' | 'planted'> {
   readonly lines: readonly string[];
 }
 
@@ -60,7 +61,7 @@ export async function runProductSwarm(options: ProductSwarmOptions): Promise<Pro
     onReport,
     onCrash(seed, message) {
       const violation = { invariant: 'No Uncaught Error', message, atMs: Number.NaN };
-      onReport({ subject, seed, digest: 0, events: 0, counts: {}, summary: [], choice, violation, lines: [] });
+      onReport({ subject, seed, digest: 0, events: 0, counts: {}, summary: [], choice, planted, violation, lines: [] });
     },
   });
   return tally;
@@ -89,10 +90,6 @@ const subjects: Readonly<Record<ProductSubject, SubjectDescription>> = {
   healthy: { title: 'a healthy cluster', kinds: { cases: healthyKinds, victims: victimKinds } },
 };
 
-export function isProductSubject(name: string | undefined): name is ProductSubject {
-  return name !== undefined && Object.hasOwn(subjects, name);
-}
-
 /** The features, faults, actions and outcomes that no run has had. */
 export function neverHappened({ subject, counts }: ProductTally): readonly Counted[] {
   return Object.values(subjects[subject].kinds)
@@ -116,11 +113,9 @@ export function describeProductTally(tally: ProductTally, tookMs: number): strin
 }
 
 /** What did not hold, and how to see it again. */
-export function describeProductFailure({ subject, seed, choice, summary, violation }: TracedReport): string {
+export function describeProductFailure({ subject, seed, choice, planted, summary, violation }: TracedReport): string {
   const { faults: fault, victim, brokers, calls } = choice ?? {};
-  const flags = Object.entries({ subject, seed, fault, victim, brokers, calls: calls && `'${calls}'` })
-    .flatMap(([name, value]) => (value === undefined ? [] : `--${name} ${value}`))
-    .join(' ');
+  const flags = { subject, seed, fault, victim, brokers, calls: calls && `'${calls}'`, plant: planted, trace: true };
   const what = [...summary, violation?.message].join('; ');
-  return `FAILED: seed ${seed} at ${violation?.atMs} ms: ${what}\n  pnpm sim ${flags} --trace`;
+  return `FAILED: seed ${seed} at ${violation?.atMs} ms: ${what}\n  ${replayCommand(flags)}`;
 }

@@ -50,7 +50,7 @@ async function runRepeatably(seed: number): Promise<TracedReport> {
     releaseLeftovers();
     // Node reports a rejection that is not handled only now. It ends this worker, and fails this seed.
     await setImmediate();
-    if (loaded.length === 0) return { ...report, choice, lines };
+    if (loaded.length === 0) return { ...report, choice, planted, lines };
     for (const url of loaded) await import(url);
   }
 }

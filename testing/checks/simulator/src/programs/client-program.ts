@@ -92,7 +92,7 @@ export function leaveWithin(maxMs: number, { client, isStopped }: ProgramParts):
 /** The cluster may be away, or not know the topic yet. @throws all other errors */
 export function allowOutage(thrown: unknown, note: ProgramParts['note']): void {
   const { code, retriable, message } = thrown as ClientError;
-  note(() => `${code}: ${message}`);
+  note(() => `${code ?? 'error'}: ${message}`);
   if (thrown instanceof CloseError) return;
   if (retriable !== true && code !== 'CLIENT_TOPIC_MISSING') throw thrown;
 }

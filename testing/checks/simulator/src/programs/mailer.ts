@@ -3,7 +3,7 @@ import { delay } from '@streambus/runtime';
 import { isCompacted } from '../records/keyed-records.ts';
 import { brokersOf, drawTopic, leaveWithin, type ProgramParts, portsOf } from './client-program.ts';
 
-const groupId = 'mailers';
+export const mailersGroupId = 'mailers';
 const maxStayMs = 8000;
 const failurePercent = 10;
 
@@ -38,7 +38,13 @@ export class Mailer {
     const { client, note, observer, isCalm, isStopped } = this.#parts;
     const { random, clock } = client.parts.process;
     const { signal } = leaveWithin(isCalm() ? 2 ** 32 : maxStayMs, this.#parts);
-    const options = { brokers: brokersOf(client), groupId, topics: [topic], fromBeginning: true, retryDelayMs: 0 };
+    const options = {
+      brokers: brokersOf(client),
+      groupId: mailersGroupId,
+      topics: [topic],
+      fromBeginning: true,
+      retryDelayMs: 0,
+    };
     const consumer = new ShareConsumer(
       {
         ...options,
@@ -65,14 +71,14 @@ export class Mailer {
       if (code !== 'SHARE_GROUP_REFUSED' && code !== 'SHARE_UNSUPPORTED') throw thrown;
     }
     // What it had fetched ahead was delivered once more.
-    for (const partition of partitions) observer.onFetchLost(groupId, partition);
+    for (const partition of partitions) observer.onFetchLost(mailersGroupId, partition);
     if (!isStopped()) note(() => `leaves ${topic}`);
   }
 
   async #deliver(record: ShareRecord, partition: string): Promise<void> {
     const { client, observer, note, nowMs, isCalm } = this.#parts;
     const { offset, deliveryCount } = record;
-    const range = { group: groupId, partition, firstOffset: offset, lastOffset: offset };
+    const range = { group: mailersGroupId, partition, firstOffset: offset, lastOffset: offset };
     note(() => `is given ${offset} of ${partition}, delivery ${deliveryCount}`);
     observer.onDelivered({ ...range, deliveryCount, reportsAttempts: true, atMs: nowMs() });
     if (!isCalm() && client.parts.process.random.below(100) < failurePercent) throw new Error('no address');

@@ -109,6 +109,10 @@ export class BrokerChecker implements KafkaObserver {
     for (const invariant of this.#invariants) invariant.onSettled?.(group, partitions, atMs);
   }
 
+  onShareState(group: string, partition: string, isFinished: (offset: number) => boolean): void {
+    for (const invariant of this.#invariants) invariant.onShareState?.(group, partition, isFinished);
+  }
+
   onDelivered(delivery: Delivery): void {
     this.figures.recordsDelivered += delivery.lastOffset - delivery.firstOffset + 1;
     for (const invariant of this.#invariants) invariant.onDelivered?.(delivery);

@@ -9,6 +9,7 @@ import type { Configuration } from '../setup/configuration.ts';
 import type { Trace } from '../setup/trace.ts';
 import type { KafkaWorkload } from '../workload/kafka-workload.ts';
 import type { World } from '../world/world.ts';
+import { auditShareGroups } from './audit-share-groups.ts';
 import type { Checker } from './checker.ts';
 import type { Operator } from './operator.ts';
 
@@ -64,6 +65,7 @@ export async function awaitBrokerConvergence(parts: BrokerConvergenceParts): Pro
   // The followers hear of the new high watermark with their next fetch.
   await demandAgreement(parts);
   if (configuration.brokers.transactions !== undefined) await auditTransactions(parts);
+  if (configuration.brokers.groups !== undefined) await readShareStates(parts);
   await compareReplicas(parts);
   // Leaderships may be given back at any time.
   await demandAgreement(parts);
@@ -197,6 +199,25 @@ async function auditTransactions({ world, workload }: BrokerConvergenceParts): P
   });
   await world.runUntil(() => isDone, world.nowUs + auditLimitUs);
   if (!isDone) throw new Violation(name, 'in a healthy cluster something that was committed cannot be read');
+}
+
+async function readShareStates({ world, cluster, checker }: BrokerConvergenceParts): Promise<void> {
+  const limitUs = world.nowUs + auditLimitUs;
+  const [life] = cluster.lives;
+  assert(life !== undefined, 'there are brokers');
+  // A read fails while a leadership is given back.
+  for (;;) {
+    let outcome: string | undefined;
+    void auditShareGroups(servicesOf(life), checker.brokers)
+      .then(() => 'read', String)
+      .then((result) => {
+        outcome = result;
+      });
+    await world.runUntil(() => outcome !== undefined, limitUs);
+    if (outcome === 'read') return;
+    if (world.nowUs >= limitUs) throw new Violation(name, `the state of a share group cannot be read: ${outcome}`);
+    await world.run(readAgainAfterUs);
+  }
 }
 
 async function compareReplicas(parts: BrokerConvergenceParts): Promise<void> {

@@ -2,6 +2,7 @@ import type { BrokerFigures } from '../run/broker-figures.ts';
 import { faultKinds } from '../setup/fault-kinds.ts';
 import type { Figures } from '../setup/figures.ts';
 import { subjectTypes } from '../subjects/subject.ts';
+import { replayCommand } from './replay-command.ts';
 import type { FailedRun, Tally } from './tally.ts';
 
 /** What many runs came to, in words: what happened in them too, so that idle runs are not taken for good ones. */
@@ -67,8 +68,14 @@ function describeBrokers(figures: BrokerFigures): readonly string[] {
 }
 
 /** What did not hold, and how to see it again. */
-export function describeFailure({ seed, subject, focus, message, atMs }: FailedRun): string {
-  const asked =
-    focus !== undefined && focus !== 'everything' ? ` --${focus}` : subject === 'brokers' ? ' --subject brokers' : '';
-  return `FAILED: seed ${seed} at ${atMs} ms: ${message}\n  pnpm sim --seed ${seed}${asked} --trace`;
+export function describeFailure({
+  seed,
+  subject,
+  focus = 'everything',
+  planted: plant,
+  message,
+  atMs,
+}: FailedRun): string {
+  const command = replayCommand({ subject: focus === 'everything' ? subject : focus, seed, plant, trace: true });
+  return `FAILED: seed ${seed} at ${atMs} ms: ${message}\n  ${command}`;
 }

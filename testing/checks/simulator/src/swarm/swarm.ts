@@ -25,7 +25,7 @@ export interface SwarmOptions extends SeedRange {
   readonly stopAtFirst: boolean;
   /** Stops before the end of the range. */
   readonly isEnough?: (tally: Tally) => boolean;
-  readonly planted?: string;
+  readonly planted?: string | undefined;
   /** Consecutive seeds take turns with these. Default: registers or metadata. */
   readonly kinds?: readonly RunKind[];
   readonly onRun?: (tally: Tally) => void;
@@ -35,7 +35,7 @@ export interface SwarmOptions extends SeedRange {
 
 /** Runs many seeds on several workers. */
 export async function runSwarm(options: SwarmOptions): Promise<Tally> {
-  const tally = new Tally();
+  const tally = new Tally(options.planted);
   const settings: WorkerSettings = { planted: options.planted, kinds: options.kinds ?? [{}] };
   await runOnWorkers<RunReport>(options, {
     url: new URL('./worker.ts', import.meta.url),
@@ -47,7 +47,7 @@ export async function runSwarm(options: SwarmOptions): Promise<Tally> {
       options.onRun?.(tally);
     },
     onCrash(seed, message) {
-      tally.addCrash(seed, message);
+      tally.addCrash({ seed, message, ...settings.kinds[seed % settings.kinds.length] });
       options.onRun?.(tally);
     },
   });

@@ -9,9 +9,9 @@ import type { SubjectType } from '../subjects/subject.ts';
 /** A run in which something did not hold. */
 export interface FailedRun {
   readonly seed: number;
-  /** Undefined where a run came to no report. */
-  readonly subject: SubjectType | undefined;
-  readonly focus?: Focus;
+  readonly subject?: SubjectType | undefined;
+  readonly focus?: Focus | undefined;
+  readonly planted: string | undefined;
   readonly invariant: string;
   readonly message: string;
   readonly atMs: number;
@@ -44,6 +44,11 @@ export class Tally {
     number
   >;
   readonly failed: FailedRun[] = [];
+  readonly #planted: string | undefined;
+
+  constructor(planted?: string) {
+    this.#planted = planted;
+  }
 
   add(report: RunReport): void {
     const { seed, configuration, events, virtualMs, figures, brokerFigures, faults, convergedAfterMs, violation } =
@@ -60,14 +65,14 @@ export class Tally {
       this.brokerFigures[name] += brokerFigures[name];
     }
     for (const kind of faultKinds) this.faults[kind] += faults[kind];
-    if (violation !== undefined)
-      this.failed.push({ seed, subject: configuration.subject, focus: configuration.focus, ...violation });
+    const { subject, focus } = configuration;
+    if (violation !== undefined) this.failed.push({ seed, subject, focus, planted: this.#planted, ...violation });
   }
 
   /** A run that came to no report. */
-  addCrash(seed: number, message: string): void {
+  addCrash(run: Pick<FailedRun, 'seed' | 'subject' | 'focus' | 'message'>): void {
     this.runs++;
-    this.failed.push({ seed, subject: undefined, invariant: 'No Uncaught Error', message, atMs: Number.NaN });
+    this.failed.push({ ...run, planted: this.#planted, invariant: 'No Uncaught Error', atMs: Number.NaN });
   }
 
   /** Kinds of faults that no run has seen, though they go with what was run. */

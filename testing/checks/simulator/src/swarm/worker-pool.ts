@@ -24,7 +24,7 @@ export interface Job<Report> {
 }
 
 /** A run that takes so long in real time does not end. */
-const hangsAfterMs = 600_000;
+export const hangsAfterMs = 600_000;
 
 /** Runs seeds on several workers, and replaces those that crash. */
 export async function runOnWorkers<Report>(range: SeedRange, job: Job<Report>): Promise<void> {
@@ -34,7 +34,8 @@ export async function runOnWorkers<Report>(range: SeedRange, job: Job<Report>): 
   const take = (): number | undefined => {
     if (early.length > 0) return early.shift();
     while (next < range.from + range.seeds && job.isWanted?.(next) === false) next++;
-    const isLate = performance.now() - beganMs >= range.maxMs;
+    // Loading may take all of a short time, and no seed at all would pass.
+    const isLate = next > range.from && performance.now() - beganMs >= range.maxMs;
     return job.shouldStop() || isLate || next >= range.from + range.seeds ? undefined : next++;
   };
   const runWorkers = async (): Promise<void> => {

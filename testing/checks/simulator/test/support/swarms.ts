@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os';
+import { chosenCount, firstSeed } from '@streambus/runtime/seeds';
 import { expect, vi } from 'vitest';
 import {
   describeProductFailure,
@@ -11,21 +12,17 @@ import type { SickChoice } from '../../src/setup/sick-kinds.ts';
 import { describeFailure, describeTally } from '../../src/swarm/describe-tally.ts';
 import { type RunKind, runSwarm } from '../../src/swarm/swarm.ts';
 import type { Tally } from '../../src/swarm/tally.ts';
-import { testSeed } from './test-seed.ts';
-
-/** Raises the counts of the nightly swarms. */
-export const scale = Number(process.env['TEST_SWARM_SCALE'] ?? 1);
 
 /** Names what has not happened yet. A swarm runs further seeds until nothing is missing, because some events are rare. */
 type Missing<T> = (tally: T) => readonly string[];
 
 export function allowLongSwarms(): void {
-  vi.setConfig({ testTimeout: 1_800_000 * scale });
+  vi.setConfig({ testTimeout: chosenCount === undefined ? 1_800_000 : 0 });
 }
 
 function optionsOf<T extends { readonly runs: number }>(seeds: number, missing: Missing<T>) {
   return {
-    from: testSeed,
+    from: firstSeed,
     seeds: 10 * seeds,
     maxMs: Number.POSITIVE_INFINITY,
     // Each worker first loads and compiles the product, which costs as much as several seeds.
@@ -54,7 +51,7 @@ export async function expectPassingSwarm(
   console.log(describeTally(tally, performance.now() - beganMs));
   expect(tally.failed.map(describeFailure)).toEqual([]);
   expect(tally.runs).toBeGreaterThanOrEqual(seeds);
-  expect(missing(tally), `never happened with TEST_SEED=${testSeed}`).toEqual([]);
+  expect(missing(tally), `never happened with TEST_SEED=${firstSeed}`).toEqual([]);
   return tally;
 }
 
@@ -67,7 +64,7 @@ export async function expectPassingProduct(
   console.log(describeProductTally(tally, performance.now() - beganMs));
   expect(tally.failed.map(describeProductFailure)).toEqual([]);
   expect(tally.runs).toBeGreaterThanOrEqual(seeds);
-  expect(missing(tally), `never happened with TEST_SEED=${testSeed}`).toEqual([]);
+  expect(missing(tally), `never happened with TEST_SEED=${firstSeed}`).toEqual([]);
   return tally;
 }
 

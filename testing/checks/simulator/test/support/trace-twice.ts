@@ -5,7 +5,7 @@ import type { SubjectType } from '../../src/subjects/subject.ts';
 
 /** Expects a seed to pass twice with the same trace, which has every message in it. */
 export async function expectSameTraceTwice(seed: number, subject?: SubjectType): Promise<void> {
-  const command = `pnpm sim --seed ${seed}${subject === undefined ? '' : ` --subject ${subject}`} --messages`;
+  const command = `npm run sim -- --seed ${seed}${subject === undefined ? '' : ` --subject ${subject}`} --messages`;
   const trace = async () => {
     const lines: string[] = [];
     const configuration = configurationOf(seed, subject);

@@ -139,12 +139,11 @@ export class MirrorOperator {
     const skewMs = stage.maxBehindMs + stage.latestWallMs - stage.wallMs;
     if (!isComplete && skewMs > 60_000) ledger.mayRepeatRunsUntilMs = stage.latestWallMs;
     if (isComplete) await this.#requireCopied('mirror stop', [...copies.values()], began, true);
-    // Only the broker's log then says which topics of a failback were never truncated, and so are no copies.
-    const isInDoubt = isReportLost && this.isReversed && !isComplete;
-    for (const copy of copies.values()) {
-      if (isInDoubt) await deleteTopic(program, copy);
-      else await adoptCopy(program, copy, report, isComplete ? began : undefined);
-    }
+    const logged = this.#target.loggedLosses.splice(0);
+    requireLogged(report, logged);
+    // Only the log then says which topics of a failback were never truncated, and the manual tells operators to read it.
+    if (isReportLost && this.isReversed && !isComplete) report += logged.join('\n');
+    for (const copy of copies.values()) await adoptCopy(program, copy, report, isComplete ? began : undefined);
     // Without a copied topic, the target is a new cluster: no record brings an id there.
     if (ledger.of(this.#target).length === 0) ledger.usedSchemaIds.clear();
     this.#moveHome(isComplete ? began : undefined);
@@ -272,4 +271,10 @@ export class MirrorOperator {
     }
     return undefined;
   }
+}
+
+/** Few stops lose their response, so the log is compared with the responses that arrive. */
+function requireLogged(report: string, logged: readonly string[]): void {
+  if (logged.length === 0 && /partitions of mirror \w+ with a loss/.test(report))
+    throw new Violation('Every Loss Is Named', `no broker has logged the losses of: ${report}`);
 }

@@ -39,6 +39,8 @@ export class Site {
   metadata: MetadataState | undefined;
   /** The latest error with which each member has failed. */
   readonly failures = new Map<number, Error>();
+  /** The losses of forced mirror stops, from the brokers' logs. */
+  readonly loggedLosses: string[] = [];
   readonly #parts: SiteParts;
   /** The id of the member that each joining one asks. */
   readonly #joining = new Map<number, number>();
@@ -136,6 +138,9 @@ export class Site {
       onDelta: (_node, _delta, state) => see(state),
       onBrokerFailed: (node, error) => this.#onFailed(node, error),
       onErrorLine: (node, message, fields) => this.#onErrorLine(node, message, fields),
+      onWarningLine: (message, { missing }) => {
+        if (message === 'a mirror was stopped with an accepted loss') this.loggedLosses.push(...(missing as string[]));
+      },
     };
   }
 
