@@ -20,7 +20,7 @@ jobs:
             exit 1
           fi
           if compgen -G '.changeset/*.md'; then
-            echo "::error::run pnpm changeset version first"
+            echo "::error::run npm run changeset -- version first"
             exit 1
           fi
 
