@@ -28,7 +28,7 @@ it('docs/reference/commands.md has the help of every command', async () => {
 
 This is the \`--help\` of every command, without the [connection options](command-line.md#connection-and-authentication) that they share.
 
-<!-- Generated from the source: \`npx vitest run cli-help -u\` writes this page. -->
+<!-- Generated from the source: \`npm test -- cli-help -u\` writes this page. -->
 `;
   await expect([head, ...sections].join('\n')).toMatchFileSnapshot('../../../docs/reference/commands.md');
 });

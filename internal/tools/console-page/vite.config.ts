@@ -1,6 +1,6 @@
 import { defineConfig } from 'vite';
 
-/** `pnpm --filter @streambus/console-page dev` serves the page from its sources, with the API of a broker on this machine. */
+/** `npm run dev --prefix internal/tools/console-page` serves the page from its sources, with the API of a broker on this machine. */
 export default defineConfig({
   base: './',
   build: {

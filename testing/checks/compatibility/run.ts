@@ -1,4 +1,4 @@
-/** `pnpm compatibility [PATH...]`: runs the public tests of the releases against today's code, and prints the breaks. */
+/** `npm run compatibility -- [PATH...]`: runs the public tests of the releases against today's code, and prints the breaks. */
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { checkRelease, describeBreak } from './src/check-release.ts';

@@ -1,4 +1,4 @@
-// pnpm conformance kafka FILE|DIRECTORY…: sends recorded requests to fresh brokers, and compares their responses with Apache Kafka's.
+// npm run conformance -- kafka FILE|DIRECTORY…: sends recorded requests to fresh brokers, and compares their responses with Apache Kafka's.
 import { availableParallelism } from 'node:os';
 import { readExpectations } from './src/interactions/expectations.ts';
 import { describeBlock } from './src/interactions/report.ts';
@@ -6,7 +6,7 @@ import { recordingsIn, runSeveral } from './src/interactions/run-directory.ts';
 
 const [suite, ...paths] = process.argv.slice(2);
 if (suite !== 'kafka' || paths.length === 0) {
-  console.error('usage: pnpm conformance kafka FILE|DIRECTORY…');
+  console.error('usage: npm run conformance -- kafka FILE|DIRECTORY…');
   process.exit(2);
 }
 const notServed = new Map<string, number>();

@@ -1,6 +1,6 @@
 /**
- * `pnpm fuzz --frames N --seed S` sends bad input to a broker, `pnpm fuzz transport --bytes N --seed S` to a transport,
- * `pnpm fuzz schemas --seconds N --seed S` to the schema library, and `pnpm fuzz registry` the same schemas to a broker.
+ * `npm run fuzz -- --frames N --seed S` sends bad input to a broker, `npm run fuzz -- transport --bytes N --seed S` to a transport,
+ * `npm run fuzz -- schemas --seconds N --seed S` to the schema library, and `npm run fuzz -- registry` the same schemas to a broker.
  * Exits with 1 if that caused a problem.
  */
 const args = process.argv.slice(2);

@@ -7,7 +7,7 @@ function main(directory: string | undefined): number {
     process.stderr.write('usage: conformance FOLDER\n');
     return 2;
   }
-  // pnpm runs a package's script in that package; the directory was given where pnpm was called.
+  // npm runs a package's script in that package; the directory was given where npm was called.
   const root = resolve(process.env['INIT_CWD'] ?? process.cwd(), directory);
   const files = dataFilesBelow(root);
   let failed = 0;

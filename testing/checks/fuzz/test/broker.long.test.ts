@@ -2,7 +2,7 @@ import { firstSeed as seed } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
 import { fuzz } from '../src/fuzz.ts';
 
-/** The long one is `pnpm fuzz`. */
+/** The long one is `npm run fuzz`. */
 describe(`a broker that is treated badly (TEST_SEED=${seed})`, () => {
   it('lives, serves others meanwhile, and gives its memory back', { timeout: 300_000 }, async () => {
     const report = await fuzz({

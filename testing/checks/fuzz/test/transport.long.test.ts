@@ -2,7 +2,7 @@ import { firstSeed as seed } from '@streambus/runtime/seeds';
 import { describe, expect, it } from 'vitest';
 import { fuzzTransport } from '../src/transport/fuzz-transport.ts';
 
-/** The long one is `pnpm fuzz transport`. */
+/** The long one is `npm run fuzz -- transport`. */
 describe(`a transport that is treated badly (TEST_SEED=${seed})`, () => {
   it('lives, loses nothing of others, takes what is right of all, and gives everything back', {
     timeout: 300_000,

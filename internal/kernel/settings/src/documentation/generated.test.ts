@@ -11,7 +11,7 @@ import { documentTopicSettings } from './topic-settings.ts';
 const root = '../../../../..';
 const read = (path: string): string => readFileSync(new URL(`${root}/${path}`, import.meta.url), 'utf8');
 
-describe('generated documentation (npx vitest run --project @streambus/settings -u updates it)', () => {
+describe('generated documentation (npm test -- --project @streambus/settings -u updates it)', () => {
   it.each([
     ['docs/reference/broker-settings.md', documentConfiguration],
     ['docs/reference/topic-settings.md', documentTopicSettings],

@@ -23,7 +23,7 @@ export interface ClusterSize {
 }
 
 /**
- * Measured by `pnpm bench cluster` on two x64 cores: milliseconds of CPU time for each megabyte that one
+ * Measured by `npm run bench -- cluster` on two x64 cores: milliseconds of CPU time for each megabyte that one
  * replica stores, in records of 1 KiB, and for each that a consumer reads.
  */
 const storeMsPerMegabyte = 7.5;
