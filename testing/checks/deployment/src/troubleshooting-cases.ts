@@ -44,6 +44,9 @@ export const troubleshootingCases: Readonly<Record<string, Coverage>> = {
   'SSL handshake failed': ofClient,
   'Invalid response size': ofClient,
   'A consumer gets no records although the topic has some': { fault: 'a transaction stays open' },
+  'A consumer catches up slowly beside busy producers': {
+    reason: 'the broker favors producers on purpose, and the lag still shrinks',
+  },
   'A consumer ends with CLIENT_RECORDS_MISSING': {
     reason: 'retention overtook one consumer, which gets the error; the cluster has no fault',
   },
