@@ -14,16 +14,20 @@ const keys = Array.from({ length: 1000 }, (_, n) => String(n).padStart(4, '0'));
 const expected = keys.map((_, n) => (n % 10 === 0 ? undefined : { n, revision: 2, text: 'ü😀' }));
 const readRows = (store: Store) => store.read((view) => keys.map((key) => view.get(rows, key)));
 
+/** 0.4.0 deleted the rows by index lookups on all nodes at once, so its log also has entries that the leader rejected. */
+const versions = ['0.3.0', '0.4.0'];
+
 /** The archive has the directories of three nodes after `kill -9`, and an export. */
-async function unpack(): Promise<string> {
+async function unpack(version: string): Promise<string> {
   const temporary = await makeTemporaryDirectory();
   onTestFinished(async () => await temporary[Symbol.asyncDispose]());
-  execFileSync('tar', ['-xf', fileURLToPath(new URL('samples/0.3.0.tar.xz', import.meta.url)), '-C', temporary.path]);
+  const archive = fileURLToPath(new URL(`samples/${version}.tar.xz`, import.meta.url));
+  execFileSync('tar', ['-xf', archive, '-C', temporary.path]);
   return `${temporary.path}/store`;
 }
 
-it('opens the directories of 0.3.0 whole, and writes to them', async () => {
-  const root = await unpack();
+it.for(versions)('opens the directories of %s whole, and writes to them', async (version) => {
+  const root = await unpack(version);
   // The directories record fixed ports, which other processes may use.
   const network = createMemoryNetwork({ clock: nodeClock });
   const start = (nodeId: number) =>
@@ -37,8 +41,8 @@ it('opens the directories of 0.3.0 whole, and writes to them', async () => {
   expect(await readRows(three)).toEqual([row, ...expected.slice(1)]);
 });
 
-it('founds a store from an export of 0.3.0', async () => {
-  const root = await unpack();
+it.for(versions)('founds a store from an export of %s', async (version) => {
+  const root = await unpack(version);
   const options = { clusterId: 'copy', nodeId: 1, directory: `${root}/copy`, peers: { 1: peers[1] } };
   await foundStore({ ...options, state: await readFile(`${root}/export`) });
   await using store = await startStore(options, { network: createMemoryNetwork({ clock: nodeClock }) });

@@ -6,6 +6,7 @@ import {
   expectReports,
   expectVersion7,
   expectVersion10,
+  expectVersion12,
   openSample,
   restoreSample,
   valuesOf,
@@ -39,17 +40,22 @@ it.for(withQueue)('the backup of %s restores whole', async (version) => {
   if (version === 'version-11') await expectReports(cluster);
 });
 
-it('version-10 opens whole, with results, progress, keys, priorities and holds of jobs', async () => {
+const withJobFeatures = [
+  ['version-10', expectVersion10],
+  ['version-12', expectVersion12],
+] as const;
+
+it.for(withJobFeatures)('%s opens whole, with the job features of its level', async ([version, expectContents]) => {
   await using directory = await makeTemporaryDirectory();
-  await using brokers = await openSample('version-10', directory.path);
+  await using brokers = await openSample(version, directory.path);
   await using cluster = connect(brokers.bootstrap);
-  await expectVersion10(cluster);
+  await expectContents(cluster);
   expect(await valuesOf(cluster, 'journal-only')).toEqual(['one', 'two', 'three']);
 });
 
-it('the backup of version-10 restores whole', async () => {
+it.for(withJobFeatures)('the backup of %s restores whole', async ([version, expectContents]) => {
   await using directory = await makeTemporaryDirectory();
-  await using broker = await restoreSample('version-10', directory.path);
+  await using broker = await restoreSample(version, directory.path);
   await using cluster = connect(broker.bootstrap);
-  await expectVersion10(cluster);
+  await expectContents(cluster);
 });

@@ -7,7 +7,7 @@ import { readContents } from '../../src/data-directories/contents.ts';
 import { tar } from '../../src/data-directories/samples.ts';
 import { type StoredBrokers, startStoredBrokers, streambus } from './stored-brokers.ts';
 
-type Version = 'version-7' | 'version-8' | 'version-9' | 'version-10' | 'version-11';
+type Version = 'version-7' | 'version-8' | 'version-9' | 'version-10' | 'version-11' | 'version-12';
 
 const range = (length: number, first = 0): number[] => Array.from({ length }, (_, index) => first + index);
 
@@ -18,7 +18,7 @@ export const tiered = range(4000, 1).map((number) => `${number}`.padStart(1000, 
 export const keepEverything = ['offsets.retention.minutes=100000000', 'log.retention.ms=-1'];
 
 /** Brokers start on the day of the newest sample, so that its delayed jobs and schedules never fall due. */
-const shiftMs = Date.parse('2027-01-01T01:00:00Z') - Date.now();
+const shiftMs = Date.parse('2027-01-02T10:00:00Z') - Date.now();
 const clock = { ...nodeClock, wallTimeMs: () => Date.now() + shiftMs };
 
 /** @returns the location of the sample's backup */
@@ -164,4 +164,21 @@ export async function expectReports(cluster: Cluster): Promise<void> {
   expect(await jobs('keyed', 6)).toMatchObject(
     range(6).map((n) => ({ state: 'waiting', key: `tenant-${n % 2}`, priority: n % 2 === 0 ? 'low' : 'high' })),
   );
+}
+
+/** Checks `version-12`: a protected topic, and the job features of metadata level 19. */
+export async function expectVersion12(cluster: Cluster): Promise<void> {
+  const invoices = cluster.queue('invoices');
+  for (const options of [{ id: 'kept' }, { id: 'broken' }, { id: 'repeated', addId: 'add-1' }])
+    await invoices.add({ n: 0 }, options);
+  const ids = ['kept', 'broken', 'repeated', 'aborted', 'waiting'];
+  expect(await Promise.all(ids.map((id) => invoices.get(id, {}))), 'the adds were dropped').toMatchObject([
+    { state: 'completed', result: 2 },
+    { state: 'failed', error: { message: 'no address' } },
+    { state: 'completed', result: 6 },
+    { state: 'failed', cancelledAt: expect.any(Date) },
+    { state: 'waiting', data: { n: 5 } },
+  ]);
+  await expect(cluster.admin.deleteTopic('ledger')).rejects.toThrow('streambus.deletion.protection');
+  expect(await valuesOf(cluster, 'ledger')).toEqual(['first', 'second']);
 }
