@@ -9,6 +9,7 @@ import {
   isJsonObject,
   type Logger,
   type OptionsReader,
+  onAbort,
   type Rule,
   reportIfProgrammingError,
   silentLogger,
@@ -167,16 +168,14 @@ class BlockProducerIdAllocator implements ProducerIdAllocator {
 
   #wait(signal: AbortSignal | undefined): Promise<number> {
     const deferred = Promise.withResolvers<number>();
-    const onAbort = (): void => this.#refuse(caller, cancelled(signal));
     const { allocateTimeoutMs } = this.#options;
     const onTimeout = (): void =>
       this.#refuse(caller, unavailable(`no block was assigned within ${allocateTimeoutMs} ms`));
     const caller: WaitingCaller = {
       deferred,
       timer: this.#clock.setTimer(allocateTimeoutMs, onTimeout),
-      stopListening: () => signal?.removeEventListener('abort', onAbort),
+      stopListening: onAbort(signal, () => this.#refuse(caller, cancelled(signal))),
     };
-    signal?.addEventListener('abort', onAbort, { once: true });
     this.#waiting.add(caller);
     return deferred.promise;
   }

@@ -1,5 +1,5 @@
 import type { LogIndex, ReadState } from '@streambus/raft';
-import { assert, type Deferred, uvarintBytes, writeUvarint } from '@streambus/runtime';
+import { assert, type Deferred, onAbort, uvarintBytes, writeUvarint } from '@streambus/runtime';
 import { RaftNodeError } from '../errors/errors.ts';
 
 type Reader = Deferred<LogIndex>;
@@ -59,18 +59,17 @@ export class ReadBarriers {
     if (signal?.aborted) throw aborted(signal);
     this.#requireCapacity();
     const reader = Promise.withResolvers<LogIndex>();
-    const onAbort = (): void => {
+    const stopListening = onAbort(signal, () => {
       this.#drop(reader);
       reader.reject(aborted(signal as AbortSignal));
-    };
-    signal?.addEventListener('abort', onAbort, { once: true });
+    });
     this.#arrived.add(reader);
     this.#count++;
     try {
       return await reader.promise;
     } finally {
       this.#count--;
-      signal?.removeEventListener('abort', onAbort);
+      stopListening();
     }
   }
 

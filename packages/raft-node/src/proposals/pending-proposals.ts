@@ -1,5 +1,5 @@
 import { type Entry, EntryType, type LogIndex, type Term } from '@streambus/raft';
-import { assert, type Clock } from '@streambus/runtime';
+import { assert, type Clock, onAbort } from '@streambus/runtime';
 import type { SessionStamp } from '../api/session.ts';
 import { RaftNodeError, type RaftNodeErrorCode } from '../errors/errors.ts';
 import type { CheckedChange } from '../messages/forward-message.ts';
@@ -345,7 +345,7 @@ export class PendingProposals {
   }
 
   #listen(proposal: PendingProposal, signal: AbortSignal): void {
-    const onAbort = (): void => {
+    proposal.forgetSignal = onAbort(signal, () => {
       const at = this.#arrived.indexOf(proposal);
       if (at >= 0) {
         this.#arrived.splice(at, 1);
@@ -355,9 +355,7 @@ export class PendingProposals {
         if (proposal.stamp !== undefined) this.#aborted.set(keyOf(proposal.stamp), proposal);
         proposal.reject(aborted(signal, 'unknown'));
       }
-    };
-    signal.addEventListener('abort', onAbort, { once: true });
-    proposal.forgetSignal = () => signal.removeEventListener('abort', onAbort);
+    });
   }
 
   #resolve(proposal: PendingProposal, result: ProposalResponse): void {

@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, type Timer, toError } from '@streambus/runtime';
+import { type Clock, type Deferred, onAbort, type Timer, toError } from '@streambus/runtime';
 import type { Session, SessionProposal, SessionStamp } from '../api/session.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import { maxOutstanding, type SharedSession } from './shared-session.ts';
@@ -206,7 +206,7 @@ export class OnceProposer {
     this.#waiting.add(call);
     const { signal } = call;
     if (signal === undefined) return;
-    const onAbort = (): void => {
+    call.forgetSignal = onAbort(signal, () => {
       const last = call.lastError ?? this.#openError;
       const message = last
         ? `aborted while repeating the proposal; the last attempt: ${last.message}`
@@ -214,10 +214,7 @@ export class OnceProposer {
       const options = { cause: signal.reason, outcome: last?.outcome ?? 'rejected' };
       this.#reject(call, new RaftNodeError('RAFT_NODE_ABORTED', message, options));
       this.#resumeWhenDrained();
-    };
-    signal.addEventListener('abort', onAbort);
-    call.forgetSignal = () => signal.removeEventListener('abort', onAbort);
-    if (signal.aborted) onAbort();
+    });
   }
 
   #stopWaiting(call: Call): void {

@@ -1,7 +1,8 @@
 import { getEventListeners } from 'node:events';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { createManualClock } from '../testing/index.ts';
 import { onAbort, withDeadline } from './deadline.ts';
+import { delay, untilAborted } from './waiting.ts';
 
 const reasonOf = (signal: AbortSignal) => new Promise((resolve) => onAbort(signal, () => resolve(signal.reason)));
 const error = new Error('late');
@@ -33,8 +34,13 @@ it('shares one listener on a signal, passes its reason on, and leaves no timer o
   expect(counts()).toEqual([0, 0]);
   const waiting = wait();
   await withDeadline(Promise.resolve(), deadline);
-  expect(counts()).toEqual([2, 1]);
+  void Promise.allSettled([delay(deadline.clock, 50, stop.signal), untilAborted(waiting, stop.signal)]);
+  const shared = vi.fn();
+  onAbort(stop.signal, shared);
+  onAbort(stop.signal, shared)();
+  expect(counts()).toEqual([3, 1]);
   stop.abort(error);
+  expect(shared).toHaveBeenCalledOnce();
   for (const results of [waiting, wait()]) expect(await results).toMatchObject([{ reason: error }, { value: error }]);
   expect(counts()).toEqual([0, 0]);
 });

@@ -68,10 +68,12 @@ export function onAbort(signal: AbortSignal | undefined, listener: () => void): 
   if (signal === undefined || signal.aborted) return () => {};
   const { all, callAll } = listeners.get(signal) ?? createListeners(signal);
   if (all.size === 0) signal.addEventListener('abort', callAll, { once: true });
-  all.add(listener);
+  // Two callers may pass the same function.
+  const entry = (): void => listener();
+  all.add(entry);
   return () => {
     // `is.signal` does not require this method.
-    if (all.delete(listener) && all.size === 0) signal.removeEventListener?.('abort', callAll);
+    if (all.delete(entry) && all.size === 0) signal.removeEventListener?.('abort', callAll);
   };
 }
 
@@ -79,6 +81,7 @@ function createListeners(signal: AbortSignal): AbortListeners {
   const all = new Set<() => void>();
   const callAll = (): void => {
     for (const listener of all) listener();
+    all.clear();
   };
   listeners.set(signal, { all, callAll });
   return { all, callAll };
