@@ -38,8 +38,9 @@ export async function run(args: readonly string[]): Promise<number> {
     console.error(`${toError(thrown).message}\n\n${usage}`);
     return 2;
   }
-  const { failures } = await command.simulate(command.options);
-  return failures.length === 0 ? 0 : 1;
+  const { seeds, failures } = await command.simulate(command.options);
+  if (seeds === 0) console.error('no seed has run');
+  return seeds > 0 && failures.length === 0 ? 0 : 1;
 }
 
 export function parseCommand(args: readonly string[]): Command {

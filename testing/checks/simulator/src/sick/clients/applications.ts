@@ -82,6 +82,9 @@ export class Applications {
 
   /** Starts a producer, a group and a job queue, and the consumers and routines that have a matching call. */
   start(wanted?: RegExp): void {
+    const names = [consumers, ...Object.values(routines)].flatMap(Object.keys);
+    if (wanted !== undefined && !names.some((name) => wanted.test(name)))
+      throw new Error(`--calls is ${wanted.source}; it must match one of ${names.join(', ')}`);
     this.#startLoad();
     for (const [index, [name, consumer]] of Object.entries(consumers).entries()) {
       if (index === 0 || wanted?.test(name))
