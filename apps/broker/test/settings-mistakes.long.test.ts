@@ -30,6 +30,7 @@ function makeSite() {
     start,
     startAndStop: async (lines: string, ...flags: string[]) => (await start(lines, ...flags)).stop(),
     run: (command: string, lines: string, ...flags: string[]) => runCli(argsFor(command, lines, flags), { cwd }),
+    runWith: (environment: Readonly<Record<string, string>>) => runCli(['start', ...anyPorts], { cwd, environment }),
     /** As a start of 0.3.0 does. */
     forgetLastStart() {
       const file = join(cwd, 'streambus-data/broker.json');
@@ -44,6 +45,7 @@ const refusal = (text: string) => ({ code: 2, stderr: expect.stringContaining(te
 it.each([
   [['log.retention.hour=-1'], 'SB_MISSPELLED_SETTING'],
   [['log.cleanup.polcy=compact'], 'SB_MISSPELLED_SETTING'],
+  [['log.cleanup.policy='], 'SB_EMPTY_SETTINGS'],
   [['log.retention.hours=-1', '', '# nothing'], 'SB_EMPTY_SETTINGS'],
   [['log.retention.hours=-1', 'node.id=1\nlog.retention.hours='], 'SB_SETTING_LOST'],
 ])('keeps old records after starts with %j', async (files, code) => {
@@ -62,7 +64,9 @@ it.each([
     await expect.poll(() => read('expiring')).toEqual([]);
   }
   expect(await read('ledger')).toHaveLength(1);
-  expect(broker.stderr()).toContain(`"code":"${code}"`);
+  expect(broker.stderr()).toMatch(
+    new RegExp(`"code":"${code}".*"msg":".*${code === 'SB_MISSPELLED_SETTING' ? 'Kafka' : 'lost'}`),
+  );
 });
 
 it('shows the misspelled key of one broker in three, through another broker', async () => {
@@ -125,6 +129,7 @@ it('refuses an empty file only if that turns off the security of the last start'
   await site.startAndStop(secured);
   for (const lines of ['', '# nothing']) expect(await site.run('start', lines)).toMatchObject(refusal('had: ACLs'));
   expect(await site.run('start', secured, '--config', '')).toMatchObject(refusal('had: ACLs'));
+  expect(await site.runWith({ STREAMBUS_CONFIG: '' })).toMatchObject(refusal('had: ACLs'));
   expect(await site.run('doctor', '', '--json')).toMatchObject({
     code: 1,
     stdout: expect.stringContaining('had: ACLs'),

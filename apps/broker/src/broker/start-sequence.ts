@@ -94,7 +94,8 @@ async function acquireResources(foundation: Foundation) {
   const findCluster = clusterFinder(config, ports, stopping, waitStatus, security);
   // Cluster discovery may take long, so the listeners are bound first to let health checks report on it.
   const early = findCluster && (await bindListeners(foundation));
-  const start = { protections: protectionsOf(config), settings: foundation.fileSummary?.settings ?? {} };
+  const { settings = {}, variables = [] } = foundation.fileSummary ?? {};
+  const start = { protections: protectionsOf(config), settings, variables };
   const wanted = { nodeId, clusterId, newClusterId: peers && clusterIdOf(peers), findCluster, start };
   const dataDirectory = await openDataDirectory(dataDir, wanted, ports);
   closers.add(() => dataDirectory.release());

@@ -45,6 +45,8 @@ export interface StartRecord {
   readonly protections: readonly string[];
   /** Its settings that keep data, such as retention times. */
   readonly settings: Readonly<Record<string, string>>;
+  /** The names of the environment variables that configured it. */
+  readonly variables?: readonly string[];
 }
 
 /** The identity to write into a new data directory. */
@@ -260,8 +262,8 @@ function parse(text: string): DirectoryIdentity | undefined {
 }
 
 function isStartRecord(value: unknown): value is StartRecord {
-  const { protections, settings } = (value ?? {}) as Record<string, unknown>;
-  return isTexts(protections) && settings instanceof Object && isTexts(Object.values(settings));
+  const { protections, settings, variables = [] } = (value ?? {}) as Record<string, unknown>;
+  return isTexts(protections) && isTexts(variables) && settings instanceof Object && isTexts(Object.values(settings));
 }
 
 function parsePeers(value: unknown): readonly PeerAddress[] {

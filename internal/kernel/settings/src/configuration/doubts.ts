@@ -5,8 +5,21 @@
 export interface Doubt {
   /** A clause for messages, such as `STREAMBUS_PEER_TLS is blank`. */
   readonly reason: string;
-  /** Absent for an empty file, which may have lost any setting. */
+  /** Absent for an empty file or file name, which may have lost any setting. */
   readonly key?: string;
+  /** The blank variable, if that is the sign. */
+  readonly variable?: string;
+}
+
+/** Names the configuration file. */
+export const fileVariable = 'STREAMBUS_CONFIG';
+
+/** What a data directory records of a start, to compare the next one with it. */
+export interface RecordedSettings {
+  /** The settings of the file and the environment that keep data. */
+  readonly settings: Readonly<Record<string, string>>;
+  /** The variables that were in effect. Any file counts as {@link fileVariable}. */
+  readonly variables: readonly string[];
 }
 
 /** The first doubt that concerns one of the keys. */

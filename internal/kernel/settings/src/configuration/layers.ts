@@ -1,7 +1,7 @@
 import { type ConfigKey, variableOf } from '../registry/config-key.ts';
-import { isSecretKey, listenerKeyOfVariable, parseListenerKey } from '../registry/listener-keys.ts';
+import { isSecretKey, listenerKeyOfVariable } from '../registry/listener-keys.ts';
 import { configKeys } from '../registry/settings.ts';
-import type { Doubt } from './doubts.ts';
+import { type Doubt, fileVariable } from './doubts.ts';
 import { ConfigError } from './errors.ts';
 import type { ConfigLayer } from './resolve.ts';
 
@@ -15,7 +15,7 @@ export const fileSummaryVariable = 'STREAMBUS_FILE_SUMMARY';
 
 /** Variables of the command line that are not settings. */
 const otherVariables: readonly string[] = [
-  'STREAMBUS_CONFIG',
+  fileVariable,
   'STREAMBUS_BOOTSTRAP',
   'STREAMBUS_USER',
   'STREAMBUS_PASSWORD',
@@ -48,7 +48,8 @@ export function environmentLayer(environment: Readonly<Record<string, string | u
     if (!variable.startsWith(prefix) || value === undefined) continue;
     const key = keys.get(variable) ?? listenerKeyOfVariable(variable);
     if (value === '') {
-      if (key !== undefined) doubts.push({ reason: `${variable} is blank`, key: parseListenerKey(key)?.key ?? key });
+      if (key !== undefined || variable === fileVariable)
+        doubts.push({ reason: `${variable} is blank`, variable, ...(key && { key }) });
     } else if (key !== undefined) values[key] = value;
     else if (!otherVariables.includes(variable) && !serviceLink.test(variable)) values[variable] = value;
   }

@@ -10,7 +10,7 @@ import {
 import { configKeys, factsOfKey, isConfigKey, shownText } from '../registry/settings.ts';
 import { hiddenText } from '../values/secret.ts';
 import { findConflicts } from './conflicts.ts';
-import { type Doubt, findDoubt } from './doubts.ts';
+import { type Doubt, fileVariable, findDoubt, type RecordedSettings } from './doubts.ts';
 import { ConfigError, type ConfigProblem } from './errors.ts';
 import { ForeignValue } from './foreign-value.ts';
 import { memoryDefaults } from './memory.ts';
@@ -67,6 +67,7 @@ export interface EffectiveConfig {
   /** Those that no other source settles. */
   readonly doubts: readonly Doubt[];
   readonly lostSettings: readonly LostSetting[];
+  readonly variables: RecordedSettings['variables'];
 }
 
 /** A setting of the last start that kept more data than the doubtful configuration does. */
@@ -87,13 +88,13 @@ interface Choice {
  * Combines the layers by priority with the defaults, and validates the result.
  *
  * @param machineBytes - the memory of the container or machine, for `memory.max.bytes=auto`. Default: no limit
- * @param lastSettings - the settings that the data directory has recorded of its last start
+ * @param lastStart - what the data directory has recorded of its last start
  * @throws ConfigError with all problems
  */
 export function resolveConfig(
   layers: readonly ConfigLayer[],
   machineBytes?: number,
-  lastSettings: Readonly<Record<string, string>> = {},
+  lastStart?: Partial<RecordedSettings>,
 ): EffectiveConfig {
   const chosen = new Map<ConfigKey, Choice>();
   const chosenForListeners = new Map<ListenerKey, Choice>();
@@ -132,19 +133,26 @@ export function resolveConfig(
     entries[configKeys.indexOf(key)] = { key, value: String(value), source: 'default', from: 'default' };
   }
   const file = layers.find(({ kind }) => kind === 'file');
-  const sourceOf = (key = ''): ConfigSourceKind => (isConfigKey(key) && chosen.get(key)?.layer.kind) || 'default';
+  const sources = new Map<string, ConfigSourceKind>(
+    [...chosen, ...chosenForListeners].map(([key, { layer }]) => [key, layer.kind]),
+  );
+  const sourceOf = (key = ''): ConfigSourceKind => sources.get(key) ?? 'default';
   const isOverridden = (key?: string): boolean => overridesFile(sourceOf(key));
   const likelyValues = file?.likelyValues?.filter(({ key }) => !isOverridden(key)) ?? [];
   const safeguards = applySafeguards(values, entries, likelyValues);
   const emptyFile = Object.keys(file?.values ?? {}).length === 0 ? file?.name : undefined;
-  // A blank variable leaves a setting to the file.
-  const doubts = layers.flatMap(
-    (layer) =>
-      layer.doubts?.filter(({ key }) => !isOverridden(key) && (layer === file || sourceOf(key) !== 'file')) ?? [],
-  );
+  const wasSet = ({ variable = '' }: Doubt): boolean => lastStart?.variables?.includes(variable) === true;
+  const isSettled = (doubt: Doubt): boolean => {
+    const { key, variable } = doubt;
+    if (key === undefined) return file !== undefined || (lastStart !== undefined && !wasSet(doubt));
+    if (variable === undefined || wasSet(doubt)) return isOverridden(key);
+    // Compose files have variables that are always blank. These leave a setting to the other sources.
+    return [key, parseListenerKey(key)?.key].some((each) => sourceOf(each) === 'file' || isOverridden(each));
+  };
+  const doubts = layers.flatMap((layer) => layer.doubts ?? []).filter((doubt) => !isSettled(doubt));
   if (emptyFile !== undefined) doubts.push({ reason: `the configuration file ${emptyFile} has no settings` });
   const lostSettings = safeguardedKeys.flatMap((key): readonly LostSetting[] => {
-    const text = lastSettings[key];
+    const text = lastStart?.settings?.[key];
     const reason = findDoubt(doubts, key)?.reason;
     if (text === undefined || reason === undefined || isOverridden(key)) return [];
     const isRestored = !objectStoreKeys.includes(key);
@@ -153,6 +161,14 @@ export function resolveConfig(
       : Boolean(parseSetting(key, text)) && !values[propertyOf(key)];
     return isLost ? [{ key, text, reason, isRestored }] : [];
   });
+  const variables = [
+    ...(file === undefined ? [] : [fileVariable]),
+    ...entries.filter(({ source }) => source === 'environment').map(({ key }) => variableOf(key)),
+    // A blank variable stays in effect while its value is restored.
+    ...doubts
+      .filter((doubt) => wasSet(doubt) && lostSettings.some(({ key }) => findDoubt([doubt], key)))
+      .flatMap(({ variable }) => variable ?? []),
+  ];
   const ofListeners = chosenForListeners.size === 0 ? {} : { listenerSettings };
   const config = Object.freeze({ ...values, ...ofListeners } as BrokerConfig);
   refuse(findConflicts(config).map((problem) => withForeignNames(problem, chosen)));
@@ -171,6 +187,7 @@ export function resolveConfig(
     emptyFile,
     doubts,
     lostSettings,
+    variables,
   };
 }
 

@@ -1,9 +1,11 @@
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import { summarizeFile } from '../broker/file-summary.ts';
 import { fileLayer } from '../files/file-layer.ts';
+import { variableOf } from '../registry/config-key.ts';
+import { factsOfKey } from '../registry/settings.ts';
 import { assignmentsLayer, environmentLayer } from './layers.ts';
 import { findLostProtections, protectionsOf } from './protections.ts';
-import { resolveConfig, settingsOf } from './resolve.ts';
+import { type EffectiveConfig, resolveConfig, settingsOf } from './resolve.ts';
 import { safeguardedKeys } from './safeguards.ts';
 
 const resolve = (lines: string, ...assignments: string[]) =>
@@ -90,12 +92,22 @@ it('finds the security features that are off, unless a setting says so', () => {
     expect(findLostProtections(['ACLs'], resolve('', `authorizer.class.name=${name}`))).toEqual([]);
 });
 
-/** Resolves the lines `after` as a start does that follows one with the lines `before`. */
-function restart(before: string, after: string, environment: Readonly<Record<string, string>> = {}) {
-  const last = resolve(before);
-  const layers = [fileLayer('server.properties', after), environmentLayer(environment)];
-  const effective = resolveConfig(layers, undefined, summarizeFile(last).settings);
-  return { ...effective, lost: findLostProtections(protectionsOf(last.config), effective).map(({ name }) => name) };
+/** Runs starts in turn. Lines that begin with `STREAMBUS_` are variables; a start with only those has no file. */
+function restart(...starts: readonly string[]) {
+  let last: EffectiveConfig | undefined;
+  let lost: readonly string[] = [];
+  for (const start of starts) {
+    const { variables = [], lines } = Object.groupBy(start.split('\n'), (line) =>
+      line.startsWith('STREAMBUS_') ? 'variables' : 'lines',
+    );
+    const layers = [environmentLayer(Object.fromEntries(variables.map((line) => line.split('='))))];
+    if (lines !== undefined) layers.push(fileLayer('server.properties', lines.join('\n')));
+    const earlier = last === undefined ? [] : protectionsOf(last.config);
+    last = resolveConfig(layers, undefined, last && summarizeFile(last));
+    lost = findLostProtections(earlier, last).map(({ name }) => name);
+  }
+  assert(last);
+  return { ...last, lost };
 }
 
 const acls = 'authorizer.class.name=StandardAuthorizer';
@@ -146,13 +158,82 @@ it.each([
 });
 
 it('doubts a blank variable, unless the file has the setting', () => {
-  const blank = { STREAMBUS_AUTHORIZER_CLASS_NAME: '', STREAMBUS_LOG_RETENTION_MS: '' };
-  const after = (lines: string) => restart(`${acls}\nlog.retention.ms=-1`, lines, blank);
+  const blank = 'STREAMBUS_AUTHORIZER_CLASS_NAME=\nSTREAMBUS_LOG_RETENTION_MS=';
+  const after = (lines: string) => restart(`${acls}\nlog.retention.ms=-1`, `${lines}\n${blank}`);
   expect(after('node.id=1')).toMatchObject({ config: { logRetentionMs: -1 }, lost: ['ACLs'] });
   expect(after('authorizer.class.name=none\nlog.retention.ms=5')).toMatchObject({
     config: { logRetentionMs: 5 },
     lost: [],
   });
+});
+
+const mixed = (protocol: string) =>
+  `${acls}\n${stores}\nlisteners=PLAINTEXT://127.0.0.1:4,OUT://127.0.0.1:5\nlistener.security.protocol.map=OUT:${protocol}`;
+const ownAuth = 'listener.name.out.ssl.client.auth';
+
+it.each([
+  [
+    'log.retention.ms',
+    '-1',
+    'node.id=1',
+    'log.retention.hours=168',
+    'log.retention.days',
+    'retention.ms',
+    'KAFKA_LOG_RETENTION_MS',
+  ],
+  ['offsets.retention.minutes', '99999', 'node.id=1', 'offsets.retention.minutes=5', 'offset.retention.minutes'],
+  ['delete.topic.enable', 'false', 'node.id=1', 'delete.topic.enable=true', 'delete.topic.enabled'],
+  ['authorizer.class.name', 'StandardAuthorizer', 'node.id=1', 'authorizer.class.name=none'],
+  ['allow.everyone.if.no.acl.found', 'false', acls, 'allow.everyone.if.no.acl.found=true'],
+  ['peer.tls', 'required', `${peers}\n${stores}`, 'peer.tls=preferred'],
+  ['ssl.client.auth', 'required', mixed('SSL'), 'ssl.client.auth=requested'],
+  [ownAuth, 'required', mixed('SSL'), 'ssl.client.auth=none'],
+  [ownAuth, 'required', mixed('SSL'), 'STREAMBUS_SSL_CLIENT_AUTH=none'],
+  [ownAuth, 'required', mixed('SASL_SSL'), `${ownAuth}=none`],
+  ...['SSL', 'SASL_PLAINTEXT'].map((weaker) => [
+    'listener.security.protocol.map',
+    'SSL:SASL_SSL',
+    `${acls}\n${stores}\nlisteners=PLAINTEXT://127.0.0.1:4,SSL://127.0.0.1:5`,
+    `listener.security.protocol.map=SSL:${weaker}`,
+  ]),
+])(
+  'refuses or changes nothing if %s=%s goes blank, in any spelling and source (%#)',
+  (key, value, base, weaker, ...spellings) => {
+    for (const name of [key, variableOf(key), ...spellings]) {
+      for (const rest of [base, `${base}\n${weaker}`]) {
+        const blank = `${rest}\n${name}=`;
+        const good = blank + value;
+        if (restart(good, blank).lost.length === 0)
+          expect(restart(good, blank, blank).config, blank).toEqual(restart(good).config);
+        const asWritten = { config: restart(rest).config, lost: [] };
+        expect(restart(good, rest), rest).toMatchObject(asWritten);
+        expect(restart(blank, blank).lost, blank).toEqual([]);
+      }
+    }
+  },
+);
+
+it('doubts a blank file name after a start with a file', () => {
+  const blank = 'STREAMBUS_CONFIG=';
+  expect(restart(acls, blank).lost).toEqual(['ACLs']);
+  expect(restart('log.retention.ms=-1', blank, blank).config.logRetentionMs).toBe(-1);
+});
+
+it.each([
+  ['STREAMBUS_CONFIG=\nSTREAMBUS_LOG_RETENTION_MS=-1', 'STREAMBUS_CONFIG='],
+  [acls, 'STREAMBUS_CONFIG=\nnode.id=1'],
+  [
+    'STREAMBUS_LOG_RETENTION_MS=-1',
+    ...[-1, 1].map((hours) => `STREAMBUS_LOG_RETENTION_MS=\nlog.retention.hours=${hours}`),
+  ],
+  [`${mixed('SSL')}\nssl.client.auth=required`, `${mixed('SASL_SSL')}\nssl.client.auth=`],
+  [`${mixed('SSL')}\n${ownAuth}=required`, `${mixed('SSL')}\n${ownAuth}=none\nssl.client.auth=`],
+])('applies a deliberate change beside a blank value (%#)', (...starts) => {
+  expect(restart(...starts)).toMatchObject({ config: restart(...starts.slice(-1)).config, lost: [] });
+});
+
+it.each(safeguardedKeys.filter((key) => factsOfKey(key).parse('')))('reads an empty %s as JSON does', (key) => {
+  expect(resolve(`${key}=`).config).toEqual(resolve(`{"${key}":""}`).config);
 });
 
 it('restores the safeguards of an emptied file, and only names its backup', () => {

@@ -9,4 +9,6 @@ export interface SettingsNote {
   readonly isUnknown?: true;
   /** A key whose value suppresses the note. */
   readonly unless?: ConfigKey;
+  /** Whether it is about an empty file or value. */
+  readonly isBlank?: boolean;
 }

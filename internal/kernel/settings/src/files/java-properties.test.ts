@@ -33,6 +33,7 @@ it('joins continued lines, with every end of line', () => {
     next: 'C:\\',
     last: '1',
   });
+  expect(parse('\\\n# a comment \\\na=1')).toEqual({ a: '1' });
   expect(parse('a=1\rb=2')).toEqual({ a: '1', b: '2' });
   expect(parse('a=1\\')).toEqual({ a: '1' });
 });

@@ -21,7 +21,8 @@ function joinLines(text: string): readonly string[] {
   let open = false;
   for (const line of text.split(/\r\n|\r|\n/)) {
     const trimmed = line.replace(/^[ \t\f]+/, '');
-    if (!open && (trimmed === '' || /^[#!]/.test(trimmed))) continue;
+    // A backslash alone continues nothing, so a comment may follow it.
+    if (!open && (trimmed === '' || trimmed === '\\' || /^[#!]/.test(trimmed))) continue;
     const isContinued = (/\\*$/.exec(trimmed)?.[0].length ?? 0) % 2 === 1;
     const content = isContinued ? trimmed.slice(0, -1) : trimmed;
     if (open) joined.push((joined.pop() ?? '') + content);

@@ -22,7 +22,8 @@ export class KafkaFile {
     // Kafka trims values too. Files generated from templates have keys without a value, which count as unset.
     const given = [...properties].map(([name, value]) => [name, value.trim()] as const);
     this.names = given.map(([name]) => name);
-    this.#properties = new Map(given.filter(([, value]) => value !== ''));
+    // An empty cleanup policy is a value: it means infinite retention (KAFKA-19112).
+    this.#properties = new Map(given.filter(([name, value]) => value !== '' || name === 'log.cleanup.policy'));
     this.#providers = this.readList('config.providers');
   }
 

@@ -54,6 +54,10 @@ export function explainFile(
   if (file.values['peer.tls']?.value === 'required') {
     warn('peer.tls', 'is required now, so the certificate of each broker needs the name node-ID or streambus-broker');
   }
+  if (file.read('log.cleanup.policy') === '') {
+    const reason = 'is empty, which means infinite retention as in Apache Kafka; remove the line to delete old records';
+    explained.push({ names: ['log.cleanup.policy'], reason, isBlank: true });
+  }
   const create = 'auto.create.topics.enable';
   warn(create, 'not set, which means false here and true in Apache Kafka: set it if clients rely on it', create);
   return [...unknown, ...explained];

@@ -42,21 +42,28 @@ export function propertiesLayer(path: string, content: string): ConfigLayer {
   const [first, ...others] = misspelled.map(toProblem);
   if (first !== undefined && misspelled.some(({ isSecurity }) => isSecurity)) throw new ConfigError(first, ...others);
   const corrections = new Map<string, Correction>();
-  for (const name of file.rest) {
+  const meantKeys = new Map<string, string>();
+  const blank = file.names.filter((name) => file.read(name) === undefined);
+  for (const name of [...file.rest, ...blank]) {
     const correction = correct(name, file.read(name) ?? '', misspelled.find((key) => key.name === name)?.similar);
-    if (correction !== undefined) corrections.set(name, correction);
+    if (correction === undefined) continue;
+    meantKeys.set(name, correction.name);
+    if (correction.value !== '') corrections.set(name, correction);
   }
   const likelyKeys = new Map(Array.from(corrections, ([name, correction]) => [name, correction.name]));
   const likelyValues = [...corrections].flatMap(([name, correction]) =>
     translateCorrected(properties, name, correction),
   );
   const notes = explainFile(file, listeners, misspelled, likelyKeys);
-  const doubts = findDoubtfulLines(path, file, known, likelyKeys);
+  const doubts = findDoubtfulLines(path, file, known, meantKeys);
   const layer = { kind: 'file', name: path, values: file.values, likelyKeys, likelyValues, doubts } as const;
   if (content.trim() !== '') return { ...layer, notes, strictProblems: misspelled.map(toProblem) };
   return {
     ...layer,
-    notes: [{ names: [path], reason: 'is empty, which config.strict=true refuses', isUnknown: true }, ...notes],
+    notes: [
+      { names: [path], reason: 'is empty, which config.strict=true refuses', isUnknown: true, isBlank: true },
+      ...notes,
+    ],
     strictProblems: [{ code: 'CONFIG_BAD_FILE', message: `the configuration file ${path} is empty` }],
   };
 }

@@ -2,7 +2,12 @@ import type { CliContext } from '@streambus/cli';
 import type { WarningCode } from '@streambus/runtime';
 import type { EffectiveConfig } from '@streambus/settings';
 
-const message = 'settings of Apache Kafka that are not used, or work differently';
+const isAboutLoss = (code?: WarningCode): boolean => code === 'SB_EMPTY_SETTINGS' || code === 'SB_SETTING_LOST';
+
+const headingOf = (code?: WarningCode): string =>
+  isAboutLoss(code)
+    ? 'settings that may have been lost'
+    : 'settings of Apache Kafka that are not used, or work differently';
 
 interface ShownNote {
   readonly names: readonly string[];
@@ -17,35 +22,43 @@ export function reportNotes(effective: EffectiveConfig, { stderr, clock }: Pick<
   const notes = notesOf(effective);
   const isTerminal = stderr.isTTY === true;
   const hasWarning = notes.some(({ code }) => code !== undefined);
+  const showsInfo = isTerminal || ['debug', 'info'].includes(logLevel);
   // The log level hides neither what may be a mistake, nor the notes on a terminal.
-  if (notes.length === 0 || !(hasWarning || isTerminal || ['debug', 'info'].includes(logLevel))) return;
+  if (notes.length === 0 || !(hasWarning || showsInfo)) return;
   if (logFormat === 'pretty' || (logFormat === 'auto' && isTerminal)) {
     stderr.write(formatNotes(effective));
     return;
   }
-  // The first line also has the notes without a code.
-  const firstCode = notes.find(({ code }) => code !== undefined)?.code;
+  // The first line about Kafka's settings also has the notes without a code.
+  const firstCode = notes.find(({ code }) => code !== undefined && !isAboutLoss(code))?.code;
   for (const [code, group] of Map.groupBy(notes, (note) => note.code ?? firstCode)) {
+    if (code === undefined && !showsInfo) continue;
     const settings = Object.fromEntries(group.flatMap(({ names, reason }) => names.map((name) => [name, reason])));
-    const line = { level: hasWarning ? 'warn' : 'info', time: clock.wallTimeMs(), code, settings, msg: message };
+    const line = {
+      level: code === undefined ? 'info' : 'warn',
+      time: clock.wallTimeMs(),
+      code,
+      settings,
+      msg: headingOf(code),
+    };
     stderr.write(`${JSON.stringify(line)}\n`);
   }
 }
 
 /** The notes as text for a terminal. */
 export function formatNotes(effective: EffectiveConfig): string {
-  const lines = notesOf(effective).map(
-    ({ names, reason, code }) => `  ${names.join(', ')}\n      ${reason}${code === undefined ? '' : ` [${code}]`}\n`,
-  );
-  return lines.length === 0 ? '' : `${message}:\n${lines.join('')}`;
+  const format = ({ names, reason, code }: ShownNote): string =>
+    `  ${names.join(', ')}\n      ${reason}${code === undefined ? '' : ` [${code}]`}\n`;
+  const groups = Map.groupBy(notesOf(effective), ({ code }) => headingOf(code));
+  return Array.from(groups, ([heading, notes]) => `${heading}:\n${notes.map(format).join('')}`).join('');
 }
 
 function notesOf({ notes, nearMisses, emptyFile, lostSettings }: EffectiveConfig): readonly ShownNote[] {
-  const shown = notes.map(({ names, reason, isUnknown }): ShownNote => {
+  const shown = notes.map(({ names, reason, isUnknown, isBlank }): ShownNote => {
+    if (isBlank) return { names, reason, code: 'SB_EMPTY_SETTINGS' };
     if (!isUnknown) return { names, reason };
     const nearMiss = nearMisses.find(({ name }) => name === names[0]);
-    if (nearMiss === undefined)
-      return { names, reason, code: names[0] === emptyFile ? 'SB_EMPTY_SETTINGS' : 'SB_UNKNOWN_SETTING' };
+    if (nearMiss === undefined) return { names, reason, code: 'SB_UNKNOWN_SETTING' };
     const effect =
       nearMiss.safeguard === null ? '' : ` The broker uses "${nearMiss.safeguard}" so that no data is lost`;
     return { names, reason: reason + effect, code: 'SB_MISSPELLED_SETTING' };

@@ -92,9 +92,11 @@ export async function readEffectiveConfig(
   const files = effective.entries.filter(({ key, source }) => source !== 'default' && namesInputFile.test(key));
   if (files.length > 0) await (await import('./config-files.ts')).refusePipes(context, files);
   const { config, doubts } = effective;
-  if (doubts.length === 0 || config.storage === 'memory') return effective;
+  // The last start can reopen a doubt that seems settled.
+  const hasDoubts = doubts.length > 0 || layers.some((layer) => layer.doubts?.length);
+  if (!hasDoubts || config.storage === 'memory') return effective;
   const identity = await readIdentity(context.disk, config.dataDir + subdirectoryOf(options, config));
-  return resolveConfig(layers, memoryLimitBytes(), identity?.lastStart?.settings);
+  return resolveConfig(layers, memoryLimitBytes(), identity?.lastStart);
 }
 
 /** The path of the first broker's data within `data.dir`: with `dev --brokers`, each broker has a subdirectory. */

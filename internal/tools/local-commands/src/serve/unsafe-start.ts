@@ -44,11 +44,13 @@ export async function refuseUnsafeStart(effective: EffectiveConfig, ports: Ports
 }
 
 /** With `data.dir`, the record of the last start is lost too, unless the broker runs in its data directory. */
-async function refuseLostDirectory({ config, doubts, entries }: EffectiveConfig, disk: Disk): Promise<void> {
+async function refuseLostDirectory({ config, doubts, entries, emptyFile }: EffectiveConfig, disk: Disk): Promise<void> {
   const doubt = findDoubt(doubts, 'data.dir');
   if (doubt === undefined || entries.some(({ key, source }) => key === 'data.dir' && source !== 'default')) return;
   const hasData = (await readIdentity(disk, '.')) !== undefined;
-  if (!hasData && !config.configStrict) return;
+  // A blank STREAMBUS_CONFIG is also a valid way to run without a file.
+  const isStrict = config.configStrict && (emptyFile !== undefined || doubts.some(({ key }) => key === 'data.dir'));
+  if (!hasData && !isStrict) return;
   const objection = hasData ? "although the working directory has a broker's data" : 'which config.strict=true refuses';
   throw new ConfigError({
     code: 'CONFIG_BAD_FILE',
