@@ -173,9 +173,14 @@ function worsen(
   const link = context.cluster.network.link(from.machine, to.machine);
   if (worse.has(link)) return;
   const amount = 1 + context.random.below(200);
-  context.injected(kind, `from node ${from.id} to node ${to.id} by ${amount}`);
   worse.add(link);
   const restore = change(link, amount, () => context.cluster.network.clear(from.machine, to.machine));
+  const effects = {
+    throttle: `${link.bytesPerMs} bytes per ms`,
+    'slow link': `${link.delayUs / 1000} ms of delay`,
+    'lossy link': `${link.lossPerMille / 10}% loss`,
+  };
+  context.injected(kind, `from node ${from.id} to node ${to.id}: ${effects[kind]}`);
   context.undoAfter(context.durationUs(20_000), () => {
     restore();
     worse.delete(link);
@@ -183,5 +188,5 @@ function worsen(
 }
 
 function namesOf(members: readonly Member[]): string {
-  return members.map(({ id }) => id).join(' and ');
+  return `[${members.map(({ id }) => id).join(', ')}]`;
 }

@@ -21,7 +21,10 @@ export const onceInOrder: CreateInvariant = (violated) => {
       const expected = next.get(producer.name) ?? 0;
       const mayLack = producer.mayLack === true || isCompacted(partition);
       if (known.number < expected || (known.number > expected && !mayLack)) {
-        violated(`there is ${value} ${where}, where ${producer.name}:${expected} was to come`);
+        const first = records.find((record) => record.value === value)?.offset ?? offset;
+        const why =
+          first < offset ? `a duplicate of offset ${first}` : `where ${producer.name}:${expected} was expected`;
+        violated(`there is ${value} ${where}, ${why}`);
         return;
       }
       next.set(producer.name, known.number + 1);

@@ -171,7 +171,7 @@ export class Reader {
     const response = await client.attempt(() => client.call(broker, apis.fetch, fetchVersion, request));
     const result = response?.responses[0]?.partitions[0];
     note(() => {
-      const came = result && `${result.records?.length ?? 0} bytes below ${result.highWatermark}`;
+      const came = result && `${result.records?.length ?? 0} bytes, high watermark ${result.highWatermark}`;
       const what = `${topic}-${partition} from ${fetchOffset} in epoch ${leaderEpoch} by broker ${broker}`;
       return `${what}: ${result === undefined ? 'no response' : `${errorName(result.errorCode)}, ${came}`}`;
     });

@@ -41,7 +41,7 @@ function loggerInto(print: (text: string) => void, parentFields: LogFields): Log
 
 function describe(fields: LogFields): string {
   return Object.entries(fields)
-    .filter(([name]) => name !== 'nodeId' && name !== 'node' && name !== 'component')
+    .filter(([name, value]) => value !== undefined && name !== 'nodeId' && name !== 'node' && name !== 'component')
     .map(([name, value]) => `${name}=${value instanceof Error ? value.message : JSON.stringify(value)}`)
     .join(' ');
 }
