@@ -29,7 +29,7 @@ export { UnknownCommitError } from './producer/transactions/transaction-errors.t
 export { type Transaction, TransactionalProducer } from './producer/transactions/transactional-producer.ts';
 export { JobData } from './queues/job-data.ts';
 export { checkAddOptions, checkQueueOptions, jobOptionsOf } from './queues/queue-options.ts';
-export { deliveryHeaders } from './records/delivery-options.ts';
+export { checkMisplacedDelay, deliveryHeaders } from './records/delivery-options.ts';
 export {
   checkRecordFields,
   copyBytes,
@@ -46,4 +46,5 @@ export { protocolError } from './support/errors/protocol-error.ts';
 export { isOpenTelemetry, readOptions } from './support/options/check-options.ts';
 export type { ClientSettings, Login, LoginExchange, TlsOptions } from './support/options/connect-options.ts';
 export { parseBrokers } from './support/options/parse-brokers.ts';
+export { reportSurplus } from './support/options/surplus.ts';
 export { copyFields, hasMethods } from './support/options/values.ts';

@@ -2,11 +2,13 @@ import type { AddOptions, AnyCodec, OutgoingRecord, RecordFor, Topic } from '@st
 import {
   ClientError,
   checkAddOptions,
+  checkMisplacedDelay,
   checkRecordFields,
   checkTopicName,
   encodeRecord,
   invalid,
   JobData,
+  reportSurplus,
 } from '@streambus/client/parts';
 import {
   defineOptions,
@@ -139,11 +141,21 @@ export function createOutbox(options: OutboxOptions = {}): Outbox {
     );
   return {
     createTableSql: table.definition,
-    install: async (database) => table.install(checkQueryable('install', database)),
-    async send(transaction: Queryable, topic: string | Topic<AnyCodec, AnyCodec>, record: OutgoingRecord) {
+    install: async (database, ...surplus: unknown[]) => {
+      reportSurplus(undefined, 'install of an outbox', surplus);
+      await table.install(checkQueryable('install', database));
+    },
+    async send(
+      transaction: Queryable,
+      topic: string | Topic<AnyCodec, AnyCodec>,
+      record: OutgoingRecord,
+      ...surplus: unknown[]
+    ) {
       return await insert(checkQueryable('send', transaction), (id, trace) => {
         const name = checkTopicName(isObject(topic) ? topic.name : topic);
         checkRecordFields(record);
+        checkMisplacedDelay('send', surplus[0]);
+        reportSurplus(undefined, 'send of an outbox', surplus);
         const encoded = typeof topic === 'string' ? record : encode(topic, record);
         const rowOf = (outgoing: OutgoingRecord): NewRow => toRow(id, name, outgoing, trace);
         return encoded instanceof Promise ? encoded.then(rowOf) : rowOf(encoded);
@@ -172,11 +184,15 @@ export function createOutbox(options: OutboxOptions = {}): Outbox {
       const { limit } = readListOptions(listOptions);
       return await table.failed(checkQueryable('failed', database), limit);
     },
-    async retry(database, id) {
+    async retry(database, id, ...surplus: unknown[]) {
+      reportSurplus(undefined, 'retry of an outbox', surplus);
       if (typeof id !== 'string') throw invalid(`id of retry is ${showValue(id)}; it must be a string`);
       return (await table.retry(checkQueryable('retry', database), id)) > 0;
     },
-    retryAll: async (database) => table.retry(checkQueryable('retryAll', database), null),
+    retryAll: async (database, ...surplus: unknown[]) => {
+      reportSurplus(undefined, 'retryAll of an outbox', surplus);
+      return await table.retry(checkQueryable('retryAll', database), null);
+    },
   };
 }
 

@@ -27,6 +27,11 @@ describe('invalid input', () => {
     expect(query).not.toHaveBeenCalled();
   });
 
+  it('refuses a delay that follows the record', async () => {
+    const args = [{ query: vi.fn() }, 't', { value: 'x' }, { delayMs: 1 }];
+    await expect(Reflect.apply(createOutbox().send, null, args)).rejects.toThrow('a field of the record');
+  });
+
   const positive: StandardSchema<number> = {
     '~standard': {
       version: 1,

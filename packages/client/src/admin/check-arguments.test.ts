@@ -42,6 +42,7 @@ it.each<[keyof Admin, unknown[], string]>([
   ['deleteRecords', [[{ topic: 'orders', partition: 0, offset: 1 }], { dryRun: true }], 'has no option dryRun'],
   ['deleteTopic', ['orders', { dryRun: true }], 'has no option dryRun'],
   ['growTopic', ['orders', 4, { validateOnly: true }], 'has no option validateOnly'],
+  ['setPassword', ['ann', 'secret', { disconect: true }], 'unknown field disconect'],
   ['createTopic', ['orders', 4], 'must be an object'],
   ['deleteTopic', [], 'the topic of deleteTopic'],
   ['config', ['orders'], 'the resource of config'],

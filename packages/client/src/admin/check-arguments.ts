@@ -2,6 +2,7 @@ import { isObject, showValue } from '@streambus/runtime';
 import { ClientError } from '../support/errors/client-error.ts';
 import type { ClientSettings } from '../support/options/connect-options.ts';
 import { warnOrRefuse } from '../support/options/strict.ts';
+import { refuseAborted, reportSurplus, signalOf } from '../support/options/surplus.ts';
 import type { Admin } from './admin.ts';
 import { type TopicRef, topicName } from './topic-name.ts';
 
@@ -118,11 +119,14 @@ const resetOptions = withFields(
   },
   'reject',
 );
-const passwordOptions = withFields(
-  'the argument options',
-  { mechanisms: any, iterations: any, disconnect: any },
-  'warn',
-);
+/** Ignoring a misspelled `disconnect` would leave the connections of a leaked password open. */
+const passwordOptions: Check = (options, call, settings) => {
+  const isMisspelled = Object.entries(options ?? {}).some(
+    ([field, value]) => value === true && field !== 'disconnect' && /^dis+con/i.test(field),
+  );
+  const fields = { mechanisms: any, iterations: any, disconnect: any };
+  withFields('the argument options', fields, isMisspelled ? 'reject' : 'warn')(options, call, settings);
+};
 const entityName = (field: string): Check =>
   optional(is(field, 'a name, or null for the default', (value) => value === null || typeof value === 'string'));
 const entityFields = { user: entityName('user'), clientId: entityName('clientId'), ip: entityName('ip'), values: any };
@@ -191,7 +195,7 @@ const checks: { readonly [Method in keyof Admin]: readonly Check[] } = {
   growTopic: [topic, is('total', 'an integer from 1', isId)],
   config: [resource],
   configure: [resource, changes],
-  offsets: [topic],
+  offsets: [topic, any],
   deleteRecords: [partitionsIn('offsets')],
   groups: [],
   group: [group],
@@ -213,7 +217,6 @@ const checks: { readonly [Method in keyof Admin]: readonly Check[] } = {
   electLeaders: [optional(partitionsIn('partitions'))],
 };
 
-/** Other surplus arguments are accepted, because `names.map(admin.deleteTopic)` passes some. */
 const noDryRun: Check = (value, call) => {
   const option = isRecord(value) ? ['dryRun', 'validateOnly'].find((field) => value[field]) : undefined;
   if (option !== undefined) throw new ClientError('CLIENT_INVALID', `${call} has no option ${option}`);
@@ -225,7 +228,11 @@ export function withArgumentChecks(admin: Admin, settings: Strictness = {}): Adm
   for (const [call, ofArguments] of Object.entries(checks)) {
     Reflect.set(checked, call, async (...values: unknown[]) => {
       for (const [index, check] of ofArguments.entries()) check(values[index], call, settings);
-      for (const surplus of values.slice(ofArguments.length)) noDryRun(surplus, call);
+      const surplus = values.slice(ofArguments.length);
+      for (const each of surplus) noDryRun(each, call);
+      if (call.startsWith('delete')) refuseAborted(call, surplus);
+      // As a callback, as in `then(admin.topics)`, a method without parameters may receive any object.
+      reportSurplus(settings, call, ofArguments.length > 0 ? surplus : surplus.filter(signalOf));
       return await Reflect.apply(Reflect.get(admin, call), admin, values);
     });
   }

@@ -104,7 +104,7 @@ export class Readings {
     // An endless loop ends at once, unless a handler contains it: the handler would return as if it had done its work.
     return this.#iterate(reading, closable, isEndless, () =>
       !isEndless || isCalledByWork(this.#link)
-        ? this.#registerReader(() => reading.interrupt())
+        ? this.#registerReader(() => reading.interrupt('client'))
         : this.#register(closable),
     );
   }

@@ -5,6 +5,7 @@ import type { RecordFrom } from '../consumer/read/received-record.ts';
 import { toTopic } from '../records/topics/subscription.ts';
 import { invalid } from '../support/errors/client-error.ts';
 import { check, strictly } from '../support/options/schemas.ts';
+import { unlessAborted } from './abort.ts';
 import type { AnyRecord } from './dead-letter.ts';
 import { selectDeadLetters } from './list.ts';
 import { type DismissOptions, type NamedTopic, readDismissOptions, topicRule } from './options.ts';
@@ -38,9 +39,9 @@ export async function dismissDeadLetters<Letters extends NamedTopic>(
   const step: LetterPosition[] = [];
   let dismissed = 0;
   const writeReceipt = async (): Promise<void> => {
-    if (dismissed === 0) await receipts.prepare();
+    if (dismissed === 0) await unlessAborted(checked.signal, () => receipts.prepare());
     dismissed += step.length;
-    await receipts.add(step.splice(0), 'dismissed');
+    await unlessAborted(checked.signal, () => receipts.add(step.splice(0), 'dismissed'));
   };
   for await (const { record } of selectDeadLetters(cluster, letters, checked)) {
     step.push({ partition: record.partition, offset: record.offset, timestamp: record.timestamp });

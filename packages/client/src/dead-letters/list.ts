@@ -8,6 +8,7 @@ import type { RecordFrom } from '../consumer/read/received-record.ts';
 import { toTopic } from '../records/topics/subscription.ts';
 import { ClientError } from '../support/errors/client-error.ts';
 import { check, strictly } from '../support/options/schemas.ts';
+import { readUnlessAborted, unlessAborted } from './abort.ts';
 import { type AnyRecord, type DeadLetter, readDeadLetter } from './dead-letter.ts';
 import { type DeadLetterFilter, type NamedTopic, readListOptions, topicRule } from './options.ts';
 import { Receipts } from './receipts.ts';
@@ -39,12 +40,12 @@ export async function* selectDeadLetters(
   topic: ReturnType<typeof toTopic>,
   { source, group, since, filter, includeReplayed, includeDismissed, signal }: DeadLetterFilter<AnyRecord>,
 ): AsyncGenerator<DeadLetter<AnyRecord>> {
-  await awaitOpenTransactions(linkOf(cluster), topic.name, signal);
-  const resolutions = await new Receipts(cluster, topic.name).load(signal);
+  await unlessAborted(signal, () => awaitOpenTransactions(linkOf(cluster), topic.name, signal));
+  const resolutions = await unlessAborted(signal, () => new Receipts(cluster, topic.name).load(signal));
   const sourceName = source === undefined ? undefined : topicName(source);
   // Dead letters that expire meanwhile are gone, like those that expired before.
-  const records = cluster.read(topic, { from: since, until: 'end', onMissing() {}, signal });
-  for await (const record of records) {
+  const records = cluster.read(topic, { from: since, until: 'end', onMissing() {} });
+  for await (const record of readUnlessAborted(signal, records)) {
     const letter = readDeadLetter(record, resolutions.of(record));
     if (letter.isReplayed && includeReplayed !== true) continue;
     if (letter.isDismissed && includeDismissed !== true) continue;
@@ -56,8 +57,6 @@ export async function* selectDeadLetters(
     check('the result of filter', isSelected, is.boolean);
     if (isSelected) yield letter;
   }
-  // An aborted read ends like a complete one.
-  signal?.throwIfAborted();
 }
 
 /** A read ends at the first open transaction, which would hide the dead letters behind it. */

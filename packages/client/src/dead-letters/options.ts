@@ -25,7 +25,7 @@ export interface DeadLetterFilter<Item = ReceivedRecord> {
   readonly includeReplayed?: boolean | undefined;
   /** Also selects dead letters that were dismissed. Default false. */
   readonly includeDismissed?: boolean | undefined;
-  /** Makes the call reject with the signal's reason. */
+  /** Makes the call reject with the signal's reason. A replay first finishes the records that it is sending. */
   readonly signal?: AbortSignal | undefined;
 }
 

@@ -12,6 +12,7 @@ import { withRetries } from '../admin/with-retries.ts';
 import { linkOf } from '../cluster/link-of.ts';
 import type { Cluster } from '../cluster.ts';
 import { ClientError, isTopicMissing } from '../support/errors/client-error.ts';
+import { readUnlessAborted } from './abort.ts';
 
 /** Reads and writes the receipts of one dead-letter topic. */
 export class Receipts {
@@ -30,12 +31,11 @@ export class Receipts {
     try {
       // Until the first receipt the topic is missing, and `read` would wait seconds for it to appear.
       await linkOf(this.#cluster).topic(this.#topic, { newTopicMs: 0, signal });
-      for await (const receipt of this.#cluster.read(this.#topic, { until: 'end', signal }))
+      for await (const receipt of readUnlessAborted(signal, this.#cluster.read(this.#topic, { until: 'end' })))
         resolutions.add(receipt.encoded.value, receipt.offset);
     } catch (thrown) {
       if (!isTopicMissing(thrown)) throw this.#explain(thrown);
     }
-    signal?.throwIfAborted();
     return resolutions;
   }
 

@@ -9,6 +9,7 @@ import { toTopic } from '../records/topics/subscription.ts';
 import type { Topic } from '../records/topics/topic.ts';
 import { ClientError, invalid } from '../support/errors/client-error.ts';
 import { check, strictly } from '../support/options/schemas.ts';
+import { unlessAborted } from './abort.ts';
 import { type AnyRecord, type DeadLetter, isComplete } from './dead-letter.ts';
 import { selectDeadLetters } from './list.ts';
 import { type NamedTopic, type ReplayOptions, readReplayOptions, topicRule } from './options.ts';
@@ -81,6 +82,7 @@ class Replay {
   readonly #destination: string;
   readonly #mayOverwrite: boolean;
   readonly #trustsOffsets: boolean;
+  readonly #signal: AbortSignal | undefined;
   /** The number of the destination's partitions. Undefined before the first step. */
   #partitions: number | undefined;
   #maxRecordBytes = usualMaxRecordBytes;
@@ -93,20 +95,22 @@ class Replay {
     this.#destination = topicName(to);
     this.#mayOverwrite = overwrite === true;
     this.#trustsOffsets = trustOffsets === true;
+    this.#signal = options.signal;
     if (this.#destination === topic) throw invalid(`cannot replay ${topic} to itself; choose another destination`);
     if (this.#destination === receiptTopicOf(topic))
       throw invalid(`cannot replay ${topic} to its receipts; choose another destination`);
   }
 
   async send(letters: readonly Letter[]): Promise<void> {
-    this.#partitions ??= await this.#prepare();
+    this.#partitions ??= await unlessAborted(this.#signal, () => this.#prepare());
     const incomplete = letters.filter((letter) => !isComplete(letter));
-    const originals = await findOriginals(this.#cluster, this.#source, incomplete);
+    const originals = await unlessAborted(this.#signal, () => findOriginals(this.#cluster, this.#source, incomplete));
     const contents = letters.map((letter) => (isComplete(letter) ? letter.record : originals.get(letter)));
     // A record may have fitted its topic only compressed. Its whole step takes the same way, which keeps the order.
     const target = contents.some((content) => content !== undefined && sizeOf(content) > this.#maxRecordBytes)
-      ? await toCompressed(linkOf(this.#cluster), this.#destination)
+      ? await unlessAborted(this.#signal, () => toCompressed(linkOf(this.#cluster), this.#destination))
       : this.#destination;
+    // The signal does not end the rest of the step: records without their receipt would be replayed twice.
     const sent: AnyRecord[] = [];
     const outcomes = await Promise.allSettled(
       letters.map(async (letter, index) => {

@@ -1,8 +1,8 @@
-import { defineOptions, is, isObject, onAbort, showValue } from '@streambus/runtime';
+import { conforms, defineOptions, is, isObject, onAbort, showValue } from '@streambus/runtime';
 import * as z from 'zod/mini';
 import type { ClusterLink } from '../cluster/cluster-link.ts';
 import { closedError } from '../cluster/connections.ts';
-import { deliveryHeaders, deliveryOptionOf } from '../records/delivery-options.ts';
+import { checkMisplacedDelay, deliveryHeaders, deliveryOptionOf } from '../records/delivery-options.ts';
 import {
   checkForwarded,
   checkRecordFields,
@@ -16,6 +16,7 @@ import { encodeRecord } from '../records/topics/encode-record.ts';
 import { checkTopicName, copyTopic, type Topic } from '../records/topics/topic.ts';
 import { ClientError, invalid, toClientError } from '../support/errors/client-error.ts';
 import { optional } from '../support/options/schemas.ts';
+import { warnOrRefuse } from '../support/options/strict.ts';
 import type { Inject } from '../support/telemetry/open-telemetry.ts';
 import type { BatchCodec } from './compress.ts';
 import { recordOverheadBytes } from './core/batch.ts';
@@ -101,7 +102,7 @@ export class TopicSender {
     records: Iterable<AnyRecord> | AsyncIterable<AnyRecord>,
     options: SendOptions = {},
   ): Promise<number> {
-    checkSendOptions('sendAll', options);
+    checkSendOptions(this.#link, 'sendAll', options);
     if (!isObject(records) || !(Symbol.iterator in records || Symbol.asyncIterator in records))
       throw new ClientError(
         'CLIENT_INVALID',
@@ -173,7 +174,7 @@ export class TopicSender {
     options: SendOptions,
     place?: SequencePlace,
   ): Promise<SentRecord> {
-    checkSendOptions('send', options);
+    checkSendOptions(this.#link, 'send', options);
     const { signal } = options;
     if (signal === undefined) return this.#send(topic, record, undefined);
     if (signal.aborted) throw abortedError(signal, 'rejected');
@@ -228,17 +229,12 @@ export class TopicSender {
   }
 }
 
-/** @throws ClientError `CLIENT_INVALID` for a delay among the options of a call, which would be ignored */
-export function checkMisplacedDelay(method: string, options: unknown): void {
-  const misplaced = isObject(options) ? deliveryOptionOf(options as AnyRecord) : undefined;
-  if (misplaced !== undefined)
-    throw new ClientError('CLIENT_INVALID', `${method} has no option ${misplaced}; it is a field of the record`);
-}
-
 /** @throws ClientError `CLIENT_INVALID` */
-function checkSendOptions(method: 'send' | 'sendAll', options: SendOptions): void {
+function checkSendOptions({ settings }: ClusterLink, method: 'send' | 'sendAll', options: SendOptions): void {
   checkMisplacedDelay(method, options);
   sendReaders[method](options);
+  if (conforms(options, is.signal))
+    warnOrRefuse(settings, invalid(`${method} ignores a bare signal; pass { signal }`), 'SB_IGNORED_ARGUMENT');
 }
 
 /** @throws ClientError `CLIENT_INVALID` if it is neither a string nor a result of `topic()` */

@@ -5,6 +5,7 @@ import { ClientError, invalid } from '../support/errors/client-error.ts';
 import type { ClientSettings } from '../support/options/connect-options.ts';
 import { check } from '../support/options/schemas.ts';
 import { warnOrRefuse } from '../support/options/strict.ts';
+import { namesIn, refuseAborted, withoutIteration } from '../support/options/surplus.ts';
 
 type Settings = Pick<ClientSettings, 'strict'>;
 
@@ -53,7 +54,10 @@ export function optionsIn<Options extends { readonly signal?: AbortSignal | unde
     found[name] = value;
   }
   const names = Object.keys(rules);
-  if (Object.keys(found).length === 0) return { signal: signalIn(settings, method, extra, names) } as Options;
+  // Without its `addId`, a call would apply to another add of the id.
+  const isMisspelled = namesIn(options).some((name) => name !== 'addId' && /^add[_-]?id$/i.test(name));
+  if (Object.keys(found).length === 0 && !isMisspelled)
+    return { signal: signalIn(settings, method, extra, names) } as Options;
   const others = Object.fromEntries(Object.entries(options).filter(([name]) => !(name in found)));
   others['signal'] = Reflect.get(options, 'signal');
   return { ...found, signal: signalIn({ strict: true }, method, [others, ...rest], names) } as Options;
@@ -85,15 +89,6 @@ export function retryOptionsIn(settings: Settings, extra: readonly unknown[]): R
   return { includeSuperseded };
 }
 
-/** Removes the index or key, and the collection, that `map` and `forEach` pass to a callback after the element. */
-function withoutIteration(extra: readonly unknown[]): readonly unknown[] {
-  const [key, collection] = extra.slice(-2);
-  const isIteration = Array.isArray(collection)
-    ? typeof key === 'number' && key in collection
-    : (collection instanceof Set || collection instanceof Map) && collection.has(key);
-  return isIteration ? extra.slice(0, -2) : extra;
-}
-
 /** A call that is meant for the jobs of one tenant must not affect or return those of all. */
 function refuseKey(rule: string, argument: unknown): void {
   if (
@@ -113,6 +108,7 @@ export function checkClearArguments(settings: Settings, state: string, extra: re
   const rule = `clear takes only a state, and removes all ${state} jobs`;
   // `map` and `forEach` pass the index and the array.
   if (Array.isArray(extra[1]) && extra[1][extra[0] as number] === state) return;
+  refuseAborted('clear', extra);
   const filter = extra.find(maySelect);
   if (filter === undefined) reportExtra(settings, extra, rule);
   else
@@ -124,10 +120,6 @@ export function checkClearArguments(settings: Settings, state: string, extra: re
 function maySelect(argument: unknown): boolean {
   if (!isObject(argument)) return argument !== undefined && argument !== null && typeof argument !== 'boolean';
   return Object.getPrototypeOf(argument) !== Object.prototype || namesIn(argument).some((name) => name !== 'signal');
-}
-
-function namesIn(options: object): string[] {
-  return Object.entries(options).flatMap(([name, value]) => (value === undefined ? [] : name));
 }
 
 /**

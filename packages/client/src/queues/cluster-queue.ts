@@ -122,7 +122,8 @@ export class ClusterQueue implements QueueWithResults {
       defaults: this.#defaults,
     });
     registerQueue(this, this.#prepareForTransaction.bind(this));
-    registerSelectable(this, { key, calls: this.#calls, toJob: (stored) => this.#toJob(stored) });
+    const isKeyMissing = key === undefined && 'key' in options;
+    registerSelectable(this, { key, isKeyMissing, calls: this.#calls, toJob: (stored) => this.#toJob(stored) });
   }
 
   /** Read by the outbox, whose relay may have another client. */

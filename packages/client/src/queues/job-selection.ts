@@ -1,4 +1,5 @@
 // These are functions, because a test double of `Queue` would lack a new method, and a wrapper would drop a new filter.
+
 import { allJobStates } from '@streambus/kafka';
 import { is, type Rule, showValue } from '@streambus/runtime';
 import * as z from 'zod/mini';
@@ -12,6 +13,7 @@ import {
 } from '../admin/operations/select-jobs.ts';
 import { invalid } from '../support/errors/client-error.ts';
 import { check, optional, required } from '../support/options/schemas.ts';
+import { reportSurplus } from '../support/options/surplus.ts';
 import { abortable } from './call-options.ts';
 import type { ExactJobStatus, Queue, QueueCallOptions } from './queue.ts';
 import type { QueueCalls } from './queue-calls.ts';
@@ -19,7 +21,7 @@ import { define, jobKey, time } from './queue-options.ts';
 
 /** Options of {@link countJobs}. */
 export interface CountJobsOptions extends QueueCallOptions {
-  /** Default: the `key` of the queue object, or else all jobs. `undefined` is refused, so a missing tenant selects nothing. */
+  /** Default: the `key` of the queue object, or else all jobs. `undefined` is refused in both places, so a missing tenant selects nothing. */
   readonly key?: string;
 }
 
@@ -54,6 +56,8 @@ export interface RemoveJobsOptions extends CountJobsOptions {
 
 interface SelectableQueue {
   readonly key: string | undefined;
+  /** Whether the options of the queue object had `key: undefined`. */
+  readonly isKeyMissing: boolean;
   readonly calls: QueueCalls;
   toJob(stored: StoredJob): ExactJobStatus;
 }
@@ -76,6 +80,13 @@ function refuseUndefined(method: string, options: object, conditions: readonly s
   const name = conditions.find((each) => each in options && Reflect.get(options, each) === undefined);
   if (name !== undefined)
     throw invalid(`${name} of ${method} is undefined; to select jobs without that condition, leave it out`);
+}
+
+function defaultKeyOf(method: string, { key, isKeyMissing }: SelectableQueue): string | undefined {
+  if (!isKeyMissing) return key;
+  throw invalid(
+    `the queue of ${method} was opened with key: undefined; to select the jobs of all keys, open it without that option`,
+  );
 }
 
 type Parsed<Options> = Omit<Options, 'key'> & { readonly key?: string | undefined };
@@ -111,13 +122,20 @@ const readRemove = define<Removal>('removeJobs', () =>
  *
  * @throws ClientError `CLIENT_INVALID`; `CLIENT_UNSUPPORTED` below metadata level 19
  */
+export function listJobs<Input, Output, Result, Progress>(
+  queue: Queue<Input, Output, Result, Progress>,
+  options?: ListJobsOptions,
+): Promise<JobPage<Input, Result, Progress>>;
 export async function listJobs<Input, Output, Result, Progress>(
   queue: Queue<Input, Output, Result, Progress>,
   options: ListJobsOptions = {},
+  ...surplus: unknown[]
 ): Promise<JobPage<Input, Result, Progress>> {
-  const { calls, toJob, key: defaultKey } = partsOf('listJobs', queue);
+  const parts = partsOf('listJobs', queue);
+  const { calls, toJob } = parts;
+  reportSurplus({ strict: true }, 'listJobs', surplus);
   refuseUndefined('listJobs', options, ['key']);
-  const { signal, key = defaultKey, ...rest } = readList(options);
+  const { signal, key = defaultKeyOf('listJobs', parts), ...rest } = readList(options);
   const query = { ...rest, key };
   const page = await calls.readState('list the jobs of', (transport) => pageJobs(transport, queue.name, query), signal);
   // Queues are untyped internally.
@@ -129,13 +147,20 @@ export async function listJobs<Input, Output, Result, Progress>(
  *
  * @throws ClientError `CLIENT_INVALID`; `CLIENT_UNSUPPORTED` below metadata level 19
  */
+export function countJobs<Input, Output, Result, Progress>(
+  queue: Queue<Input, Output, Result, Progress>,
+  options?: CountJobsOptions,
+): Promise<Readonly<Record<SelectableJobState, number>>>;
 export async function countJobs<Input, Output, Result, Progress>(
   queue: Queue<Input, Output, Result, Progress>,
   options: CountJobsOptions = {},
+  ...surplus: unknown[]
 ): Promise<Readonly<Record<SelectableJobState, number>>> {
-  const { calls, key: defaultKey } = partsOf('countJobs', queue);
+  const parts = partsOf('countJobs', queue);
+  const { calls } = parts;
+  reportSurplus({ strict: true }, 'countJobs', surplus);
   refuseUndefined('countJobs', options, ['key']);
-  const { signal, key = defaultKey } = readCount(options);
+  const { signal, key = defaultKeyOf('countJobs', parts) } = readCount(options);
   return await calls.readState('count the jobs of', (transport) => count(transport, queue.name, { key }), signal);
 }
 
@@ -145,13 +170,20 @@ export async function countJobs<Input, Output, Result, Progress>(
  * @returns their number, which can be too low after a lost response
  * @throws ClientError `CLIENT_INVALID`; `CLIENT_UNSUPPORTED` below metadata level 19
  */
+export function removeJobs<Input, Output, Result, Progress>(
+  queue: Queue<Input, Output, Result, Progress>,
+  options: RemoveJobsOptions,
+): Promise<number>;
 export async function removeJobs<Input, Output, Result, Progress>(
   queue: Queue<Input, Output, Result, Progress>,
   options: RemoveJobsOptions,
+  ...surplus: unknown[]
 ): Promise<number> {
-  const { calls, key: defaultKey } = partsOf('removeJobs', queue);
+  const parts = partsOf('removeJobs', queue);
+  const { calls } = parts;
+  reportSurplus({ strict: true }, 'removeJobs', surplus);
   refuseUndefined('removeJobs', options, ['key', 'id', 'before']);
-  const { signal, state, key = defaultKey, id, before } = readRemove(options);
+  const { signal, state, key = defaultKeyOf('removeJobs', parts), id, before } = readRemove(options);
   const removal = { state, key, id, beforeMs: typeof before === 'object' ? before.getTime() : before };
   const { name } = queue;
   if (id === undefined)

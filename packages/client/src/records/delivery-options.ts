@@ -57,3 +57,9 @@ export function deliveryHeaders({ delayMs = 0, deduplicate }: DeliveryOptions): 
     headers.push({ key: 'streambus.deduplicate-ms', value: String(Math.ceil(options.windowMs)) });
   return headers;
 }
+
+/** @throws ClientError `CLIENT_INVALID` for a delay among the options of a call, which would be ignored */
+export function checkMisplacedDelay(method: string, options: unknown): void {
+  const misplaced = isObject(options) ? deliveryOptionOf(options) : undefined;
+  if (misplaced !== undefined) throw invalid(`${method} has no option ${misplaced}; it is a field of the record`);
+}

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { apis } from '@streambus/kafka';
 import { isFull } from '@streambus/runtime/seeds';
 import { assert, expect, it } from 'vitest';
 import {
@@ -13,6 +14,7 @@ import {
   replayDeadLetters,
   topic,
 } from '../../src/index.ts';
+import { Interceptor } from '../support/intercept.ts';
 import { collect, collectWarnings, isExternal, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
@@ -176,6 +178,18 @@ if (isFull()) {
     expect(new Set((await all(cluster, to)).map(({ key }) => String(key))).size).toBe(700);
   });
 }
+
+it.each([dismissDeadLetters, replayDeadLetters])('%o obeys its signal while no broker responds', async (call) => {
+  const stop = new AbortController();
+  const broker = new Interceptor().on(apis.listOffsets, () => {
+    stop.abort(new Error('too late'));
+    return 'drop';
+  });
+  const cluster = real.connect({ timeoutMs: Infinity }, { dial: broker.dial });
+  await expect(call(cluster, await real.topic(), { source: 'orders', signal: stop.signal })).rejects.toThrow(
+    'too late',
+  );
+});
 
 it('does not take a dead letter of a recreated topic for a replayed one', async () => {
   const { cluster, source, dead } = await fail(orders.slice(0, 1));

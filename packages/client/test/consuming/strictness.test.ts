@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { CloseError, type ConnectOptions, json, NonRetryableError, topic } from '../../src/index.ts';
 import {
+  collect,
   collectWarnings,
   enableUpgradeNotices,
   forever,
@@ -18,6 +19,39 @@ async function filled(): Promise<string> {
   await real.connect().send(name, { value: 'coffee' });
   return name;
 }
+
+it('reports a read that a signal ends before its end', async () => {
+  const [warnings, name, signal] = [collectWarnings(), await filled(), AbortSignal.abort()];
+  const strict = real.connect({ strict: true });
+  expect(await collect(strict.read(name, { signal }))).toEqual([]);
+  await expect(collect(strict.read(name, { until: 'end', signal }))).rejects.toMatchObject({ code: 'CLIENT_ABORTED' });
+  expect(await collect(real.connect().read(name, { until: 'end', signal }))).toEqual([]);
+  expect(warnings).toEqual([expect.stringContaining('before its end')]);
+});
+
+it.each([
+  [false, 'TimeoutError', false],
+  [true, 'AbortError', false],
+  [true, 'TimeoutError', true],
+])('with strict: %s, reports the use of a table after its %s', async (strict, reason, isRefused) => {
+  const [warnings, stop, message] = [collectWarnings(), new AbortController(), 'closed by its signal'];
+  const table = await real.connect({ strict }).table(await filled(), { signal: stop.signal, allowUncompacted: true });
+  stop.abort(new DOMException('over', reason));
+  await expect(table.catchUp()).rejects.toThrow(message);
+  expect([table.status().lastError, warnings]).toMatchObject([{ code: 'CLIENT_CLOSED' }, []]);
+  if (isRefused) expect(() => table.size).toThrow(message);
+  else expect([table.size, warnings]).toEqual([0, [expect.stringContaining(message)]]);
+});
+
+it('reports a signal that would be ignored, but not the arguments of map', async () => {
+  const [name, strict, signal] = [await filled(), real.connect({ strict: true }), AbortSignal.abort()];
+  const record = { value: 'tea' };
+  await expect(strict.send(name, record, signal as never)).rejects.toThrow('bare signal');
+  const sending = strict.transaction(unique('x'), (tx) => Reflect.apply(tx.send, tx, [name, record, { signal }]));
+  await expect(sending).rejects.toThrow('{ signal } has no effect');
+  await expect(Reflect.apply(real.connect().admin.deleteTopic, null, [name, { signal }])).rejects.toThrow('aborted');
+  await Promise.all([name].map(strict.admin.deleteTopic));
+});
 
 it('sends a Date for z.date(), and refuses it with strict', async () => {
   const warnings = collectWarnings();

@@ -45,6 +45,12 @@ it('reaches neither another tenant nor another add by mistake', async () => {
   await Promise.all([acme.add(1), all.add(2, { id: 'b', addId: 'own', key: 'globex', delayMs: hourMs })]);
   for (const select of [listJobs, countJobs])
     await expect(select(all, { key: undefined } as never)).rejects.toThrow('is undefined');
+  const [missing, state] = [cluster.queue('imports', { key: undefined }), 'waiting'] as const;
+  await expect(removeJobs(missing, { state })).rejects.toThrow('key: undefined');
+  expect(await countJobs(missing, { key: 'acme' })).toMatchObject({ waiting: 1 });
+  await expect(Reflect.apply(removeJobs, null, [all, { state }, { key: 'globex' }])).rejects.toThrow('no further');
+  await expect(Reflect.apply(all.clear, all, [state, { signal: AbortSignal.abort() }])).rejects.toThrow('aborted');
+  await expect(all.cancel('b', { addID: 'other' } as never)).rejects.toThrow('no option addID');
   expect([(await listJobs(acme)).total, await countJobs(acme)]).toEqual([1, { ...none, waiting: 1 }]);
   await expect(removeJobs(all, { state: 'waiting', signal: AbortSignal.abort() })).rejects.toThrow('aborted');
   expect(await removeJobs(acme, { state: ['waiting', 'delayed'] })).toBe(1);

@@ -34,6 +34,8 @@ export interface Cases {
   readonly opaque?: readonly string[];
   /** Names of types with hundreds of members. Only those that the example sets are misused. */
   readonly sampled?: readonly string[];
+  /** Whether an asynchronous function that takes no options must report those that it is given. */
+  readonly reportsSurplus?: boolean;
 }
 
 /** The usual reasons for an exemption. testing/README.md has the rule. */

@@ -7,7 +7,7 @@ export type Path = readonly (string | number)[];
 export interface Mutation {
   /** Such as `options.retentionMs: -1`. */
   readonly label: string;
-  readonly kind: 'wrong' | 'default' | 'misspelled' | 'throws' | 'rejects' | 'returns';
+  readonly kind: 'wrong' | 'default' | 'misspelled' | 'surplus' | 'aborted' | 'throws' | 'rejects' | 'returns';
   /** Into the array of arguments. */
   readonly path: Path;
   /** The wrong argument, or the wrong result of a callback. */
@@ -24,7 +24,7 @@ interface Place {
   readonly isInOptions: boolean;
 }
 
-type Limits = Pick<Cases, 'opaque' | 'sampled'>;
+type Limits = Pick<Cases, 'opaque' | 'sampled' | 'reportsSurplus'>;
 
 const ports = ['Clock', 'Random', 'Disk', 'Network', 'Tls', 'Logger', 'Connection', 'AbortSignal'];
 const maxDepth = 5;
@@ -33,13 +33,22 @@ export function mutationsOf(calls: readonly Call[], args: readonly unknown[], li
   const fits = ({ parameters }: Call): boolean =>
     (args.length <= parameters.length || parameters.at(-1)?.isRest === true) &&
     parameters.every(({ shape, isOptional }, at) => (args[at] === undefined ? isOptional : allows(shape, args[at])));
-  return ((calls.find(fits) ?? calls[0])?.parameters ?? []).flatMap(({ name, shape, isOptional }, index) => {
+  const { parameters = [], allowsPromise = false } = calls.find(fits) ?? calls[0] ?? {};
+  const mutations = parameters.flatMap(({ name, shape, isOptional }, index) => {
     // The compiler numbers a parameter that is destructured.
     const label = name.startsWith('__') ? 'options' : name;
     const isInOptions = /options|dependencies|ports/i.test(label) && !name.startsWith('__');
     const names = shape.alternatives.some(({ kind }) => kind === 'object') ? [label, 'options'] : [label];
     return [...mutate(shape, args[index], { path: [index], label, names, isOptional, isInOptions }, limits)];
   });
+  if (limits.reportsSurplus && allowsPromise && !parameters.some(({ name }) => name === 'options'))
+    mutations.push({
+      label: 'surplus options',
+      kind: 'surplus',
+      path: [parameters.length],
+      names: ['signal', 'takes only'],
+    });
+  return mutations;
 }
 
 function allows({ kinds }: Shape, value: unknown): boolean {
@@ -63,6 +72,7 @@ function* mutate(shape: Shape, value: unknown, place: Place, limits: Limits): Ge
   }
   for (const wrong of wrongValues(kinds))
     yield mutation('wrong', typeof wrong === 'string' ? 'a string' : `${wrong}`, wrong);
+  if (shape.alternatives.some(({ name }) => name === 'AbortSignal')) yield mutation('aborted', 'aborted');
   const callback = shape.alternatives.find(({ kind }) => kind === 'function')?.calls[0];
   if (callback !== undefined && (value === undefined || typeof value === 'function')) {
     yield mutation('throws', 'throws');

@@ -76,6 +76,16 @@ const judges: Record<Mutation['kind'], (attempt: Attempt, mutation: Mutation) =>
     return `${output()}${failed && textOf(failed.thrown)}`.includes(key) ? undefined : 'ignored';
   },
 
+  async surplus({ target, args, output }, { path, names }) {
+    const failed = await failureOf(target.call(replaced(args, path, { signal: new AbortController().signal })));
+    return namesOne([output(), failed?.thrown], names) ? undefined : 'ignored';
+  },
+
+  async aborted({ target, args, output }, { path }) {
+    const failed = await failureOf(target.call(replaced(args, path, AbortSignal.abort())));
+    return namesOne([output(), failed?.thrown], ['signal', 'abort']) ? undefined : 'not reported';
+  },
+
   throws: (attempt, mutation) =>
     judgeCallback(attempt, mutation, () => {
       throw new Error(`${failure} (${failures++})`);

@@ -103,6 +103,7 @@ const acl = { principal: 'User:ann', permission: 'allow', operation: 'read', res
 
 await misuse('@streambus/client', {
   opaque: ['Cluster', 'Queue', 'OpenTelemetryApi', 'StandardSchema', 'ClientPorts', 'Codec', 'AnyCodec'],
+  reportsSurplus: true,
   examples: {
     connect: {
       args: () => [bootstrap, { strict: true }],
@@ -135,7 +136,7 @@ await misuse('@streambus/client', {
     'connect().ping': () => [],
     'connect().send': () => ['parcels', { ...record, headers: { source: 'web' } }],
     'connect().sendAll': () => ['parcels', [record]],
-    'connect().read': { args: () => ['orders', missing], complete: firstOf },
+    'connect().read': { args: () => ['orders', { ...missing, until: 'end' }], complete: firstOf },
     'createCluster().table': (t) => [broken, { onError: (error: unknown) => t.report(error) }],
     'createCluster().table().watch': {
       args: () => [() => {}],
@@ -189,6 +190,7 @@ await misuse('@streambus/client', {
     'connect().queue().jobs': { args: () => ['waiting', {}], complete: firstOf },
     'connect().queue().clear': () => ['failed'],
     'connect().queue().setRateLimit': () => [{ max: 1000, perMs: 1000 }],
+    'connect().admin.brokers': () => [],
     'connect().admin.createTopic': (t) => [t.unique(), { partitions: 1, config: { 'retention.ms': 86_400_000 } }],
     'connect().admin.deleteTopic': async (t) => [await created(t)],
     'connect().admin.growTopic': async (t) => [await created(t), 2],
@@ -239,7 +241,12 @@ await misuse('@streambus/client', {
     'ShareConsumer().stop': () => [],
   },
   documented: {
-    'a factory of test doubles only stores its functions': ['fake*: throws)', 'fake*: re*)'],
+    'a signal is the normal end of a consumer': ['*.run*: aborted)', '*.work(*: aborted)'],
+    'a factory of test doubles only stores its functions and signals': [
+      'fake*: aborted)',
+      'fake*: throws)',
+      'fake*: re*)',
+    ],
     "as in Node's tls.connect": ['*(options.tls.*: null)', '*(options.tls.pfx: a string)'],
     'the broker of this test has no TLS': [
       '*(options.tls.checkServerIdentity: throws)',

@@ -99,6 +99,7 @@ await misuse('@streambus/log', {
     parseSegmentFileName: () => ['lock'],
   },
   documented: {
+    'a signal is the normal end of an endless loop': ['*.follow(*: aborted)'],
     [reasons.notCalled]: [
       '*(dependencies.makeRoom: throws)',
       '*(dependencies.makeRoom: re*)',

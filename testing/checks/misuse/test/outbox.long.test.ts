@@ -27,6 +27,7 @@ class Cluster {
 const relay = (t: Trial) => [{ pool: new Pool(), cluster: new Cluster(), onError: t.report }];
 
 await misuse('@streambus/outbox', {
+  reportsSurplus: true,
   examples: {
     createOutbox: () => [],
     fromDrizzle: () => [new Drizzle()],

@@ -189,6 +189,8 @@ await misuse('@streambus/raft-node', {
     },
   },
   documented: {
+    'a signal is the normal end of a watch or a task': ['*.watch(*: aborted)', 'whileLeader(*: aborted)'],
+    'the example has nothing to wait for': ['*.transferLeadership(*: aborted)', '*.waitFor(*: aborted)'],
     'null counts as absent, with a warning': [
       'createRaftNode(options.*: null)',
       'createRaftNode(dependencies.*: null)',

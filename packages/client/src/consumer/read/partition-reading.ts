@@ -4,6 +4,8 @@ import { closedError } from '../../cluster/connections.ts';
 import { reportUnconfirmed } from '../../cluster/unconfirmed.ts';
 import type { AnyCodec } from '../../records/topics/codec.ts';
 import type { Topic } from '../../records/topics/topic.ts';
+import { ClientError } from '../../support/errors/client-error.ts';
+import { warnOrRefuse } from '../../support/options/strict.ts';
 import { edges, type FetchedBatch, type PartitionFetch, type StartAt } from '../fetch/core/partition-fetch.ts';
 import type { SeenEnd } from '../fetch/core/seen-ends.ts';
 import { findEnds } from './find-ends.ts';
@@ -46,7 +48,8 @@ export class PartitionReading implements RecordSource {
   #hasProbeFailed = false;
   readonly #closed = Promise.withResolvers<void>();
   #isClosed = false;
-  #isIncomplete = false;
+  /** What has closed it before it reached `until`, unless the application has called `close`. */
+  #interruptedBy: 'client' | 'signal' | undefined;
 
   constructor(link: ClusterLink, topic: Topic<AnyCodec, AnyCodec>, options: ReadOptions, listener?: ProgressListener) {
     this.#listener = listener;
@@ -114,7 +117,7 @@ export class PartitionReading implements RecordSource {
 
   async begin(): Promise<void> {
     this.#beganMs = this.#link.ports.clock.monotonicMs();
-    void this.#closed.promise.then(onAbort(this.#options.signal, () => this.close()));
+    void this.#closed.promise.then(onAbort(this.#options.signal, () => this.interrupt('signal')));
     if (this.#isClosed) return;
     await Promise.race([this.#findBeginning(), this.#closed.promise]).catch((thrown) => {
       // A startup failure is not reported once the reader is closed.
@@ -138,9 +141,9 @@ export class PartitionReading implements RecordSource {
     this.#reader.fetcher.close();
   }
 
-  /** Closes it for a reason that its loop does not know. With `until`, the loop fails instead of looking complete. */
-  interrupt(): void {
-    this.#isIncomplete ||= this.#options.until === 'end' && !this.#isOver;
+  /** Closes it for a reason that its loop does not know. With `until`, the loop must not look complete. */
+  interrupt(by: 'client' | 'signal'): void {
+    if (this.#options.until === 'end' && !this.#isOver) this.#interruptedBy = by;
     this.close();
   }
 
@@ -189,7 +192,12 @@ export class PartitionReading implements RecordSource {
   }
 
   #finish(): undefined {
-    if (this.#isIncomplete) throw closedError();
+    if (this.#interruptedBy === 'client') throw closedError();
+    if (this.#interruptedBy === 'signal') {
+      const message = `a signal has ended the read of ${this.#topic.name} before its end, so records may be missing; to stop on purpose, use break or close()`;
+      const error = new ClientError('CLIENT_ABORTED', message, { cause: this.#options.signal?.reason });
+      warnOrRefuse(this.#link.settings, error, 'SB_READ_ABORTED');
+    }
     return undefined;
   }
 

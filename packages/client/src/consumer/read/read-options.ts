@@ -33,7 +33,10 @@ export interface ReadLimits {
   readonly maxAheadBytes?: number | undefined;
   /** The rack of this client (`broker.rack`), to read from the closest replica. Default: read from leaders. */
   readonly rack?: string | undefined;
-  /** Ends the reading when it is aborted, as `close` does. */
+  /**
+   * Ends the reading when it is aborted, as `close` does. It also closes a table that has loaded. A read that it ends
+   * before `until` warns, or fails with `strict` of `connect`.
+   */
   readonly signal?: AbortSignal | undefined;
 }
 

@@ -12,6 +12,7 @@ import { ClientError, invalid } from '../../support/errors/client-error.ts';
 import { maxTimerMs } from '../../support/max-timer.ts';
 import { checkHandler } from '../../support/options/check-handler.ts';
 import { check, milliseconds, optional } from '../../support/options/schemas.ts';
+import { warnOrRefuse } from '../../support/options/strict.ts';
 import { warnAndLog } from '../../support/options/warn.ts';
 import { retryBackoffMs } from '../../support/retry-backoff.ts';
 import { PartitionReading } from '../read/partition-reading.ts';
@@ -58,6 +59,8 @@ export class TopicTable implements LiveTable<unknown, unknown> {
   readonly #loaded = Promise.withResolvers<void>();
   readonly #stop = new AbortController();
   #isLoaded = false;
+  /** Set when the option `signal` has closed the table. */
+  #abortError: ClientError | undefined;
   #failure: { readonly thrown: unknown } | undefined;
 
   constructor(link: ClusterLink, topic: Topic<AnyCodec, AnyCodec>, options: TableOptions, send: Send) {
@@ -160,11 +163,19 @@ export class TopicTable implements LiveTable<unknown, unknown> {
 
   get #current(): ReadonlyMap<unknown, Version> {
     if (this.#failure !== undefined) throw this.#failure.thrown;
+    if (this.#abortError !== undefined) this.#reportAborted(this.#abortError);
     return this.#contents.values;
   }
 
+  /** A timeout was probably meant for loading only. After a shutdown signal, running handlers still need the values. */
+  #reportAborted(error: ClientError): void {
+    if (this.#options.signal?.reason?.name === 'TimeoutError')
+      warnOrRefuse(this.#link.settings, error, 'SB_TABLE_ABORTED');
+    else warnOnce(error.message, 'SB_TABLE_ABORTED');
+  }
+
   get #lastError(): unknown {
-    return this.#failure?.thrown ?? this.#reading.retryError;
+    return this.#failure?.thrown ?? this.#abortError ?? this.#reading.retryError;
   }
 
   /** Explains why the table is behind. */
@@ -219,7 +230,12 @@ export class TopicTable implements LiveTable<unknown, unknown> {
 
   async #follow(): Promise<void> {
     const { signal } = this.#options;
-    const close = (): void => void this.close();
+    const close = (): void => {
+      const message = `the table ${this.#topic.name} was closed by its signal, and no longer follows its topic`;
+      this.#abortError = new ClientError('CLIENT_CLOSED', message, { cause: signal?.reason });
+      this.#age.end(this.#abortError);
+      void this.close();
+    };
     signal?.addEventListener('abort', close, { once: true });
     try {
       for (let reading: PartitionReading | undefined; reading !== this.#reading; ) {

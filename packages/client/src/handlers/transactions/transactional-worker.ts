@@ -237,7 +237,7 @@ export class TransactionalWorker {
     return {
       add: (queue, data, ...rest) => watch(transaction.add(queue, data, ...rest)),
       send: (...call) => watch(transaction.send(...call)),
-      commitOffsets: (group, offsets) => watch(transaction.commitOffsets(group, offsets)),
+      commitOffsets: (...call) => watch(transaction.commitOffsets(...call)),
     };
   }
 

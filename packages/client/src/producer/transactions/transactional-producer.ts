@@ -1,6 +1,7 @@
 import { SerialQueue, type Timer, untilAborted } from '@streambus/runtime';
 import type { ClusterLink } from '../../cluster/cluster-link.ts';
 import type { Outage } from '../../cluster/outage.ts';
+import { checkMisplacedDelay } from '../../records/delivery-options.ts';
 import type { AddOptions } from '../../records/job-options.ts';
 import type { SentRecord } from '../../records/outgoing-record.ts';
 import type { TopicPartition } from '../../records/topic-partition.ts';
@@ -11,11 +12,12 @@ import { callHandler, isCalledByWork } from '../../support/closing/current-work.
 import { ClientError } from '../../support/errors/client-error.ts';
 import { maxTimerMs } from '../../support/max-timer.ts';
 import { messageOf } from '../../support/options/callbacks.ts';
+import { reportSurplus } from '../../support/options/surplus.ts';
 import { copyFields } from '../../support/options/values.ts';
 import type { BatchCodec } from '../compress.ts';
 import type { ProducerIdentity } from '../core/partition-queue.ts';
 import { Producer, type ProducerTransaction } from '../producer.ts';
-import { checkMisplacedDelay, TopicSender } from '../topic-sender.ts';
+import { TopicSender } from '../topic-sender.ts';
 import {
   checkGroupOffsets,
   commitOffsets,
@@ -208,17 +210,19 @@ export class TransactionalProducer {
           const job = preparerOf(queue)(this.#link, data, options, extra);
           return await job.confirm(sendJob(job), scope);
         }),
-      send: (topic, record, options?: unknown) =>
+      send: (topic, record, ...surplus: unknown[]) =>
         track(async () => {
-          checkMisplacedDelay('send', options);
+          checkMisplacedDelay('send', surplus[0]);
+          reportSurplus(this.#link.settings, 'send of a transaction', surplus);
           return await this.#sender.send(topic, record);
         }),
-      commitOffsets: (group, offsets) => {
+      commitOffsets: (group, offsets, ...surplus: unknown[]) => {
         // Without offsets, Kafka 4 would begin no transaction, and then refuse to commit it.
         if (scope.isOpen && offsets?.length === 0) return Promise.resolve();
         const member: OwnMember = typeof group === 'string' ? { groupId: group } : group;
         return track(async () => {
           checkGroupOffsets(member, offsets);
+          reportSurplus(this.#link.settings, 'commitOffsets', surplus);
           const ownMember = { ...copyFields(member, memberFields), [currentMember]: member[currentMember] };
           const own = offsets.map((offset) => copyFields(offset, offsetFields));
           // A retry of an earlier call would otherwise overwrite these offsets. If that call fails, so does this one.
