@@ -33,7 +33,6 @@ export interface Release {
   readonly updated: readonly UpdatedPackage[];
 }
 
-const before = '_Before:_';
 const label = new RegExp(`^(${sections.join('|')})(?: \\(([^)]+)\\))?: `);
 
 /**
@@ -67,7 +66,7 @@ function defaultSection(behavior: string, isFeature: boolean): Section {
 /** "Hole", "Wrong result" and "Restores" are the contributors' terms. The first two describe the earlier release. */
 function describeReason(behavior: string): string {
   return behavior
-    .replace(/^(Hole|Wrong result):/, before)
+    .replace(/^(Hole|Wrong result):/, '_Before:_')
     .replace(/^Restores:/, '_Compatibility with earlier releases:_');
 }
 
@@ -87,16 +86,12 @@ export function withRelease(changelog: string, { version, date, entries, updated
 }
 
 /**
- * The user of a bundle must not have to follow a link to learn that an upgrade is urgent. The fault tells that; the
- * rest of an entry describes an API that this user does not call.
+ * The user of a bundle must not have to follow a link to learn that an upgrade is urgent. The whole entry is repeated,
+ * because its reason alone may not say what it is about.
  */
 function urgentFixesOf({ name, bundledEntries }: UpdatedPackage): Entry[] {
   return (['Security', 'Safety'] as const).flatMap((section) => {
-    const items = bundledEntries
-      .filter((entry) => entry.section === section)
-      .map(({ text, reason }) =>
-        formatEntry({ section, text: reason?.startsWith(before) ? reason.replace(before, '_Fixed fault:_') : text }),
-      );
+    const items = bundledEntries.filter((entry) => entry.section === section).map(formatEntry);
     const text = [`**Fixes in \`${name}\`, which this package contains:**`, ...items].join('\n');
     return items.length === 0 ? [] : { section, text };
   });

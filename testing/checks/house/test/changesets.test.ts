@@ -53,7 +53,7 @@ it('a release is dated, begins with the steps of an upgrade, security and safety
     ...['# app', '## 1.1.0 - 2030-01-02'],
     ...['### Before you upgrade', '- U.'],
     ...['### Security', '- E.', '  _Before:_ a leak.'],
-    ...['### Safety', '- **Fixes in `log`, which this package contains:**\n  - H.\n  - _Fixed fault:_ a loss.'],
+    ...['### Safety', '- **Fixes in `log`, which this package contains:**\n  - H.\n  - G.', '    _Before:_ a loss.'],
     ...['### Changed', '- D.'],
     ...['### Added', '- **Jobs:** C:\n  - c\n- B.'],
     ...['### Fixed', '- A.'],
