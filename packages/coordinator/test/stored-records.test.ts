@@ -9,6 +9,7 @@ import { offsetRecord } from '../src/records/offset-records.ts';
 import { recordTypes } from '../src/records/schemas.ts';
 import { decodeRecord } from '../src/records/stored-record.ts';
 import { createDriverFixture, joinRequest } from './driver-fixture.ts';
+import { exampleBytes } from './format-examples.ts';
 
 /** `__consumer_offsets` as the first version wrote it: a record per line, its key and value in hexadecimal. */
 const golden = readFileSync(join(import.meta.dirname, 'golden', 'consumer-offsets.txt'), 'utf8');
@@ -65,12 +66,6 @@ it('the examples in the description of the format are what is written', () => {
   });
   expect(encoded.map(hexRecord)).toEqual(examples.map(hexRecord));
 });
-
-/** The bytes of the lines of an example that begin with `part`. */
-function exampleBytes(lines: string, part: 'key' | 'value'): Uint8Array {
-  const columns = [...lines.matchAll(new RegExp(`^${part} +((?:[0-9a-f]{2,} )+)`, 'gm'))];
-  return Buffer.from(columns.map(([, hex = '']) => hex.replaceAll(' ', '')).join(''), 'hex');
-}
 
 function hexRecord({ key, value }: OffsetsRecord): string {
   const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');

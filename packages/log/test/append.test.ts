@@ -63,10 +63,7 @@ describe('append: what came during one turn', () => {
   });
 
   it('during a write goes into the next one', async () => {
-    let release: (() => void) | undefined;
-    const held = new Promise<void>((resolve) => {
-      release = resolve;
-    });
+    const { promise: held, resolve: release } = Promise.withResolvers<void>();
     const bench = createBench(1, {
       beforeOperation: ({ kind, path }) => (kind === 'sync' && path.endsWith('.log') ? held : undefined),
     });
@@ -80,7 +77,7 @@ describe('append: what came during one turn', () => {
     }
     expect(log.queuedBytes).toBeGreaterThan(50 * 32);
     expect(log.counters.writes).toBe(0);
-    release?.();
+    release();
     await bench.clock.until(log.whenDurable(51));
     expect(log.counters.writes).toBe(2);
   });
@@ -214,10 +211,7 @@ describe('append: sync policies', () => {
 describe('append: a change of the policy while frames are on their way', () => {
   it('to acked: a durable write does not stand for the writes before it', async () => {
     let hold = false;
-    let release = (): void => {};
-    const held = new Promise<void>((resolve) => {
-      release = resolve;
-    });
+    const { promise: held, resolve: release } = Promise.withResolvers<void>();
     const { open, clock, disk } = createBench(1, {
       beforeOperation: ({ kind, path }) => (hold && kind === 'sync' && path.endsWith('.log') ? held : undefined),
     });
@@ -238,10 +232,7 @@ describe('append: a change of the policy while frames are on their way', () => {
   it.each(['os', 'interval'] as const)(
     'to %s: what was taken under acked still becomes durable automatically',
     async (kind) => {
-      let release = (): void => {};
-      const held = new Promise<void>((resolve) => {
-        release = resolve;
-      });
+      const { promise: held, resolve: release } = Promise.withResolvers<void>();
       const { open, clock } = createBench(1, {
         beforeOperation: ({ kind: operation, path }) =>
           operation === 'write' && path.endsWith('.log') ? held : undefined,

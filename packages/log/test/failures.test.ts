@@ -247,10 +247,7 @@ describe('a disk that fails', () => {
   });
 
   it('at opening a file while the log closes', async () => {
-    let refuse = (): void => {};
-    const refused = new Promise<void>((resolve) => {
-      refuse = resolve;
-    });
+    const { promise: refused, resolve: refuse } = Promise.withResolvers<void>();
     let hold = false;
     const { open, disk, clock } = createBench(1, {
       beforeOperation: ({ kind, path }) => (hold && kind === 'open' && path.endsWith('.log') ? refused : undefined),

@@ -1,24 +1,14 @@
 import { startTestCluster } from '@streambus/raft-node/testing';
-import { parentDirectory, readWholeFile } from '@streambus/runtime';
+import { parentDirectory } from '@streambus/runtime';
 import type { MemoryDisk } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
+import { takeImage } from './disk-image.ts';
 import { createJournal, encode } from './journal.ts';
 import { expectWarnings } from './warnings.ts';
 
-/** Reads all files below a directory, by path. */
-async function filesBelow(disk: MemoryDisk, directory: string): Promise<ReadonlyMap<string, Uint8Array>> {
-  const files = new Map<string, Uint8Array>();
-  for (const { name, kind } of await disk.list(directory)) {
-    const path = `${directory}/${name}`;
-    if (kind === 'file') files.set(path, await readWholeFile(disk, path));
-    else for (const [below, bytes] of await filesBelow(disk, path)) files.set(below, bytes);
-  }
-  return files;
-}
-
 /** Replaces all files below `/raft`, as restoring a backup does. */
 async function restore(disk: MemoryDisk, files: ReadonlyMap<string, Uint8Array>): Promise<void> {
-  for (const path of (await filesBelow(disk, '/raft')).keys()) await disk.remove(path);
+  for (const path of (await takeImage(disk, '/raft')).keys()) await disk.remove(path);
   for (const [path, bytes] of files) {
     const file = await disk.open(path, 'create');
     await file.write([bytes], 0);
@@ -34,7 +24,7 @@ it('a node whose directory was restored from an older copy fails and does not vo
   const leader = await cluster.leader();
   const restored = cluster.living.map(({ id }) => id).find((id) => id !== leader) ?? 0;
   await cluster.clock.advance(10_000);
-  const copy = await filesBelow(cluster.member(restored).disk, '/raft');
+  const copy = await takeImage(cluster.member(restored).disk, '/raft');
   await cluster.clock.until(cluster.member(leader).node.propose(encode('acknowledged after the copy')));
   await cluster.clock.advance(10_000);
   await cluster.kill(restored);

@@ -1,5 +1,4 @@
 import {
-  ConfChangeTransition,
   ConfChangeType,
   createConfState,
   createInitialSnapshot,
@@ -21,20 +20,13 @@ import {
   term,
 } from '@streambus/raft';
 import { InvariantError, type Logger, silentLogger } from '@streambus/runtime';
-import { createSeededRandom } from '@streambus/runtime/testing';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { change, members, normal, start } from './single-node.ts';
 
 type Content = Pick<Entry, 'type' | 'data'>;
 
 const { addNode, addLearnerNode, removeNode } = ConfChangeType;
-const members = (...ids: number[]) => createConfState(ids.map(nodeId));
-const normal = { type: EntryType.normal, data: Uint8Array.of(1) };
 const invalidOptions = expect.objectContaining({ code: 'RAFT_OPTIONS_INVALID' });
-
-function change(type: ConfChangeType, ...ids: number[]) {
-  const changes = ids.map((id) => ({ type, nodeId: nodeId(id) }));
-  return { transition: ConfChangeTransition.auto, changes, context: emptyBytes };
-}
 
 /** A log of term 1, from index 2 on. Nothing of it is known to be committed. */
 function storageOf(contents: readonly Content[], voters = members(1)): MemoryStorage {
@@ -42,11 +34,6 @@ function storageOf(contents: readonly Content[], voters = members(1)): MemorySto
   storage.append(contents.map((content, at) => ({ ...content, index: logIndex(2 + at), term: term(1) })));
   storage.setHardState({ term: term(1), vote: noNode, commit: logIndex(1) });
   return storage;
-}
-
-function start(storage: MemoryStorage, options: Partial<RaftOptions> = {}, logger: Logger = silentLogger): Raft {
-  const timeouts = { electionTimeoutTicks: 10, heartbeatTimeoutTicks: 1 };
-  return createRaft({ id: nodeId(1), ...timeouts, ...options }, { storage, random: createSeededRandom(1), logger });
 }
 
 function work(raft: Raft, storage?: MemoryStorage): void {

@@ -1,18 +1,13 @@
 import { createMessage, logIndex, type Message, MessageType, nodeId, term } from '@streambus/raft';
-import { createMemoryCluster, type MemoryCluster, type MemoryNode } from '@streambus/raft/testing';
+import { createMemoryCluster, type MemoryCluster } from '@streambus/raft/testing';
 import { describe, expect, it } from 'vitest';
+import { exchange } from './single-node.ts';
 
 /** Raft as the dissertation first has it: no pre-vote, no quorum check. */
 const plain = { preVote: false, checkQuorum: false } as const;
 
 function createCluster(voters: number, raft: object = plain): MemoryCluster {
   return createMemoryCluster({ voters, seed: 7, raft });
-}
-
-/** Steps a message from another node into node 1, and gives what it sends. */
-function exchange(node: MemoryNode, fields: Parameters<typeof createMessage>[0]): readonly Message[] {
-  node.raft.step(createMessage({ to: node.id, ...fields }));
-  return node.raft.hasReady() ? node.processReady() : [];
 }
 
 describe('section 3.3: terms', () => {

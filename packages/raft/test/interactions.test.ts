@@ -1,15 +1,7 @@
-import {
-  createMessage,
-  type Entry,
-  EntryType,
-  logIndex,
-  type Message,
-  MessageType,
-  nodeId,
-  term,
-} from '@streambus/raft';
+import { type Entry, EntryType, logIndex, type Message, MessageType, nodeId, term } from '@streambus/raft';
 import { createMemoryCluster, type MemoryCluster, type MemoryNode } from '@streambus/raft/testing';
 import { describe, expect, it } from 'vitest';
+import { exchange } from './single-node.ts';
 
 /** Longer interactions, each with a trap that implementations have fallen into. */
 const plain = { preVote: false, checkQuorum: false } as const;
@@ -18,11 +10,6 @@ function entriesOf(of: number, from: number, count: number): readonly Entry[] {
   return Array.from({ length: count }, (_, at) => {
     return { index: logIndex(from + at), term: term(of), type: EntryType.normal, data: new Uint8Array([of]) };
   });
-}
-
-function step(node: MemoryNode, fields: Parameters<typeof createMessage>[0]): readonly Message[] {
-  node.raft.step(createMessage({ to: node.id, ...fields }));
-  return node.raft.hasReady() ? node.processReady() : [];
 }
 
 function progressOf(leader: MemoryNode, id: number): unknown {
@@ -34,7 +21,7 @@ describe('the asynchronous form', () => {
     const node = createMemoryCluster({ voters: 3, seed: 1, raft: { ...plain, asyncStorageWrites: true } }).node(1);
     const append = (from: number, of: number, entries: readonly Entry[]): void => {
       const place = { index: logIndex(1), logTerm: term(1) };
-      step(node, { type: MessageType.append, from: nodeId(from), term: term(of), ...place, entries });
+      exchange(node, { type: MessageType.append, from: nodeId(from), term: term(of), ...place, entries });
     };
     // Three writes wait: entries of term 1, those of term 2 in their place, then those of term 1 again.
     append(2, 1, entriesOf(1, 2, 2));
@@ -100,8 +87,8 @@ describe('a slow follower', () => {
     const snapshot = leader.storage.createSnapshot(leader.appliedIndex, leader.confState, new Uint8Array(4));
     leader.storage.compact(logIndex(4));
     leader.raft.reportUnreachable(nodeId(3));
-    step(leader, { type: MessageType.heartbeatResponse, from: nodeId(3), term: term(1) });
-    step(leader, {
+    exchange(leader, { type: MessageType.heartbeatResponse, from: nodeId(3), term: term(1) });
+    exchange(leader, {
       type: MessageType.appendResponse,
       from: nodeId(3),
       term: term(1),
@@ -111,7 +98,12 @@ describe('a slow follower', () => {
       logTerm: term(1),
     });
     expect(progressOf(leader, 3)).toMatchObject({ state: 'snapshot', pendingSnapshot: snapshot.metadata.index });
-    const sent = step(leader, { type: MessageType.appendResponse, from: nodeId(3), term: term(1), index: logIndex(5) });
+    const sent = exchange(leader, {
+      type: MessageType.appendResponse,
+      from: nodeId(3),
+      term: term(1),
+      index: logIndex(5),
+    });
     expect(sent).toMatchObject([{ to: 3, type: MessageType.append, index: 5, entries: [{ index: 6 }, { index: 7 }] }]);
     expect(progressOf(leader, 3)).toMatchObject({ state: 'replicate', match: 5, next: 8 });
     expect(cluster.inFlight.length).toBe(0);
@@ -122,7 +114,7 @@ describe('a learner', () => {
   it('votes when it is asked: it may have been promoted without knowing yet', () => {
     const cluster = createMemoryCluster({ voters: 2, learners: 1, seed: 1, raft: plain });
     const asked = { type: MessageType.vote, from: nodeId(1), term: term(2), index: logIndex(9), logTerm: term(1) };
-    expect(step(cluster.node(3), asked)).toMatchObject([{ type: MessageType.voteResponse, to: 1, reject: false }]);
+    expect(exchange(cluster.node(3), asked)).toMatchObject([{ type: MessageType.voteResponse, to: 1, reject: false }]);
   });
 
   it('does not campaign', () => {

@@ -1,16 +1,7 @@
-import {
-  createMessage,
-  type Entry,
-  EntryType,
-  logIndex,
-  type Message,
-  MessageType,
-  messageTypeName,
-  nodeId,
-  term,
-} from '@streambus/raft';
+import { type Entry, EntryType, logIndex, MessageType, messageTypeName, nodeId, term } from '@streambus/raft';
 import { createMemoryCluster, type MemoryCluster, type MemoryNode } from '@streambus/raft/testing';
 import { describe, expect, it } from 'vitest';
+import { exchange } from './single-node.ts';
 
 // These tests follow the sections of the extended Raft paper. They cover the rules that are not tested in
 // `election.test.ts`, `replication.test.ts` and `membership.test.ts`, which follow the dissertation.
@@ -24,12 +15,6 @@ function createCluster(voters = 3, raft: object = plain): MemoryCluster {
 
 function deliverAll(cluster: MemoryCluster): void {
   for (let left = cluster.inFlight.length; left > 0; left -= 1) cluster.deliver();
-}
-
-/** Steps a message into a node, and returns the messages that it sends. */
-function exchange(node: MemoryNode, fields: Parameters<typeof createMessage>[0]): readonly Message[] {
-  node.raft.step(createMessage({ to: node.id, ...fields }));
-  return node.raft.hasReady() ? node.processReady() : [];
 }
 
 function inRole(role: string): MemoryNode {

@@ -1,11 +1,8 @@
 import {
   ConfChangeTransition,
   ConfChangeType,
-  type ConfChangeV2,
-  createConfState,
   createInitialSnapshot,
   createMessage,
-  createRaft,
   type Entry,
   EntryType,
   emptyBytes,
@@ -20,22 +17,15 @@ import {
   noNode,
   type Raft,
   RaftError,
-  type RaftOptions,
   term,
 } from '@streambus/raft';
 import { createMemoryCluster } from '@streambus/raft/testing';
-import { type Logger, silentLogger } from '@streambus/runtime';
-import { createSeededRandom } from '@streambus/runtime/testing';
+import { silentLogger } from '@streambus/runtime';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { change, members, normal, start } from './single-node.ts';
 
 const { addNode, addLearnerNode, removeNode } = ConfChangeType;
-const members = (...ids: number[]) => createConfState(ids.map(nodeId));
-const normal = { type: EntryType.normal, data: Uint8Array.of(1) };
 const adding = (id: number) => encodeConfChange(change(addNode, id));
-
-function change(type: ConfChangeType, id: number): ConfChangeV2 {
-  return { transition: ConfChangeTransition.auto, changes: [{ type, nodeId: nodeId(id) }], context: emptyBytes };
-}
 
 /** Entries of term 1, from index 2 on. */
 function entriesOf(contents: readonly Pick<Entry, 'type' | 'data'>[]): Entry[] {
@@ -47,11 +37,6 @@ function storageOf(contents: readonly Pick<Entry, 'type' | 'data'>[], commit: nu
   storage.append(entriesOf(contents));
   storage.setHardState({ term: term(1), vote: noNode, commit: logIndex(commit) });
   return storage;
-}
-
-function start(storage: MemoryStorage, options: Partial<RaftOptions> = {}, logger: Logger = silentLogger): Raft {
-  const timeouts = { electionTimeoutTicks: 10, heartbeatTimeoutTicks: 1 };
-  return createRaft({ id: nodeId(1), ...timeouts, ...options }, { storage, random: createSeededRandom(1), logger });
 }
 
 function receive(raft: Raft, fields: MessageFields): void {

@@ -90,10 +90,7 @@ describe('appending', () => {
   });
 
   it('shows a record to readers only when it is as safe as the policy promises', async () => {
-    let release = (): void => {};
-    const held = new Promise<void>((resolve) => {
-      release = resolve;
-    });
+    const { promise: held, resolve: release } = Promise.withResolvers<void>();
     let hold = false;
     const disk = createMemoryDisk({
       directories: ['/data'],
@@ -113,10 +110,7 @@ describe('appending', () => {
   });
 
   it('takes nothing back that readers have seen when the policy gets stricter', async () => {
-    let release = (): void => {};
-    const held = new Promise<void>((resolve) => {
-      release = resolve;
-    });
+    const { promise: held, resolve: release } = Promise.withResolvers<void>();
     const disk = createMemoryDisk({
       directories: ['/data'],
       beforeOperation: ({ kind, path }) => (kind === 'sync' && path.endsWith('0.log') ? held : undefined),

@@ -1,22 +1,17 @@
-import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { chmod, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { Admin } from '@platformatic/kafka';
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import { type BrokerConfig, makeBrokerConfig } from '@streambus/settings';
-import { given } from '@streambus-testing/broker';
+import { given, useDirectory } from '@streambus-testing/broker';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type RunningBroker, runBroker } from '../../src/broker/start.ts';
 
 const host = '127.0.0.1';
 const logger = createRecordingLogger();
 
-let directory = '';
-beforeAll(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'streambus-login-'));
-});
-afterAll(() => rm(directory, { recursive: true }));
+const directory = useDirectory();
 
 async function passwordFile(name: string, content: string, mode = 0o600): Promise<string> {
   const path = join(directory, name);

@@ -1,15 +1,12 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { apis } from '@streambus/kafka';
 import { freePort } from '@streambus/runtime/node';
-import { connectClient } from '@streambus-testing/broker';
+import { connectClient, makeDirectory } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 
 it('a broker with only itself in peers starts again after another one has joined, but not with peers of others', async () => {
-  const dir = mkdtempSync(join(tmpdir(), 'streambus-first-'));
-  onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
+  using temporary = makeDirectory();
+  const dir = temporary.path;
   const [own, other, foreign] = [await freePort(), await freePort(), await freePort()];
   const at = (port: number) => ({ host: '127.0.0.1', port });
   const storage = { dir };

@@ -1,5 +1,4 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { apis } from '@streambus/kafka';
 import { createRecordingLogger } from '@streambus/runtime/testing';
@@ -10,13 +9,13 @@ import {
   fetchFrom,
   produce,
   produceValues,
+  useDirectory,
   valuesFrom,
 } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 
-const root = mkdtempSync(join(tmpdir(), 'streambus-life-'));
-afterAll(() => rmSync(root, { recursive: true, force: true }));
+const root = useDirectory();
 
 describe('closing', () => {
   it('completes requests in progress', async () => {

@@ -1,8 +1,14 @@
-import { mkdtemp, readdir, rm, truncate } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { apis } from '@streambus/kafka';
-import { connectClient, createTopic, errorName, given, type ProtocolClient } from '@streambus-testing/broker';
+import {
+  connectClient,
+  createTopic,
+  errorName,
+  given,
+  makeDirectory,
+  type ProtocolClient,
+} from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { describe, expect, it } from 'vitest';
 
@@ -37,31 +43,28 @@ describe('the offsets topic', () => {
   });
 
   it('one damaged partition takes its own groups with it, and neither the others nor the broker', async () => {
-    const dir = await mkdtemp(join(tmpdir(), 'streambus-test-'));
-    try {
-      const options = { storage: { dir }, config: { offsetsTopicNumPartitions: 2 } } as const;
-      const groups = ['a', 'b', 'c', 'd'];
-      {
-        await using broker = await startBroker(options);
-        await using client = await connectClient(broker.bootstrap);
-        await createTopic(client, 'orders');
-        for (const group of groups) {
-          expect(await coordinatorError(client, group)).toBe('NONE');
-          expect(await commit(client, group, 7)).toBe('NONE');
-        }
-      }
-      const topic = join(dir, 'topics', '__consumer_offsets');
-      const partition = join(topic, given((await readdir(topic))[0]), '0');
-      await truncate(join(partition, '00000000000000000000.log'), 10);
+    using temporary = makeDirectory();
+    const dir = temporary.path;
+    const options = { storage: { dir }, config: { offsetsTopicNumPartitions: 2 } } as const;
+    const groups = ['a', 'b', 'c', 'd'];
+    {
       await using broker = await startBroker(options);
       await using client = await connectClient(broker.bootstrap);
-      const errors = await Promise.all(groups.map((group) => coordinatorError(client, group)));
-      expect(new Set(errors)).toEqual(new Set(['NONE', 'COORDINATOR_NOT_AVAILABLE']));
-      for (const [index, group] of groups.entries()) {
-        if (errors[index] === 'NONE') expect(await fetched(client, group)).toBe(7);
+      await createTopic(client, 'orders');
+      for (const group of groups) {
+        expect(await coordinatorError(client, group)).toBe('NONE');
+        expect(await commit(client, group, 7)).toBe('NONE');
       }
-    } finally {
-      await rm(dir, { recursive: true, force: true });
+    }
+    const topic = join(dir, 'topics', '__consumer_offsets');
+    const partition = join(topic, given((await readdir(topic))[0]), '0');
+    await truncate(join(partition, '00000000000000000000.log'), 10);
+    await using broker = await startBroker(options);
+    await using client = await connectClient(broker.bootstrap);
+    const errors = await Promise.all(groups.map((group) => coordinatorError(client, group)));
+    expect(new Set(errors)).toEqual(new Set(['NONE', 'COORDINATOR_NOT_AVAILABLE']));
+    for (const [index, group] of groups.entries()) {
+      if (errors[index] === 'NONE') expect(await fetched(client, group)).toBe(7);
     }
   });
 

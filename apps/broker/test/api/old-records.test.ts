@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createCa } from '@streambus/certificates';
 import {
@@ -13,7 +12,7 @@ import {
   stampBatch,
 } from '@streambus/kafka';
 import { createNodeNetwork, createNodeTls, freePort, nodeClock } from '@streambus/runtime/node';
-import { connectClient, createTopic, produceBytes } from '@streambus-testing/broker';
+import { connectClient, createTopic, produceBytes, useDirectory } from '@streambus-testing/broker';
 import { type RunningBroker, startBroker } from 'streambus';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
@@ -24,14 +23,13 @@ const ca = createCa({ name: 'Orders', validity });
 const roles = ['client', 'server'] as const;
 const issue = () => ca.issue({ subject: 'test', names: ['localhost'], roles, validity });
 const topic = 'old';
-let directory: string;
+const directory = useDirectory();
 let broker: RunningBroker;
 let securePort: number;
 /** The batches of each partition, as they were produced. */
 const produced: Buffer[] = [];
 
 beforeAll(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'streambus-'));
   const { privateKey, certificate } = issue();
   await writeFile(join(directory, 'broker.pem'), privateKey + certificate, { mode: 0o600 });
   securePort = await freePort();
@@ -64,7 +62,6 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await broker.close();
-  await rm(directory, { recursive: true });
 });
 
 async function connect(isSecure: boolean): Promise<CallingClient> {

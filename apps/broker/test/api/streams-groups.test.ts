@@ -1,6 +1,3 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { apis, type StreamsGroupHeartbeatRequest, type StreamsGroupHeartbeatResponse } from '@streambus/kafka';
 import {
   connectClient,
@@ -10,9 +7,10 @@ import {
   given,
   type ProtocolClient,
   useBroker,
+  useDirectory,
 } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
-import { afterAll, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { waitOptions } from '../wait-options.ts';
 
 type Topology = NonNullable<StreamsGroupHeartbeatRequest['topology']>;
@@ -131,8 +129,7 @@ describe('the settings of a streams group that Apache Kafka does not list', () =
 });
 
 describe('a streams group whose broker is started again', () => {
-  const dir = mkdtempSync(join(tmpdir(), 'streambus-streams-groups-'));
-  afterAll(() => rmSync(dir, { recursive: true, force: true }));
+  const dir = useDirectory();
 
   async function live(work: (client: ProtocolClient) => Promise<void>): Promise<void> {
     await using broker = await startBroker({ storage: { dir }, config: { offsetsTopicNumPartitions: 3 } });

@@ -1,22 +1,20 @@
 import { createHash, createHmac, pbkdf2Sync } from 'node:crypto';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Admin } from '@platformatic/kafka';
 import { apis } from '@streambus/kafka';
 import { silentLogger } from '@streambus/runtime';
 import { makeBrokerConfig } from '@streambus/settings';
-import { connectClient, given, type ProtocolClient } from '@streambus-testing/broker';
+import { connectClient, given, type ProtocolClient, useDirectory } from '@streambus-testing/broker';
 import { exportJWK, generateKeyPair, SignJWT } from 'jose';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type RunningBroker, runBroker } from '../../src/broker/start.ts';
 
-let directory = '';
+const directory = useDirectory();
 let broker: RunningBroker | undefined;
 const identityProvider = await generateKeyPair('RS256');
 
 beforeAll(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'streambus-tokens-'));
   const adminPasswordFile = join(directory, 'password');
   await writeFile(adminPasswordFile, 'secret', { mode: 0o600 });
   const delegationTokenSecretKeyFile = join(directory, 'token-key');
@@ -40,7 +38,6 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await broker?.close();
-  await rm(directory, { recursive: true });
 });
 
 async function shakeHands(mechanism: string): Promise<ProtocolClient> {

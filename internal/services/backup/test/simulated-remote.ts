@@ -181,11 +181,6 @@ export class SimulatedRemote {
     return findLeftovers(this.#bucket.store, { clusterId, beforeMs, startOffsets });
   }
 
-  /** Lets tests check that the run has made progress. */
-  get summary(): { readonly remoteStart: number; readonly leaderEpoch: number } {
-    return { remoteStart: this.#registry.current.startOffset ?? -1, leaderEpoch: this.#registry.current.leaderEpoch };
-  }
-
   async #compare({ id, process: { partition } }: Broker): Promise<readonly string[]> {
     const { earliestOffset: start, highWatermark: end } = partition;
     const problems: string[] = [];

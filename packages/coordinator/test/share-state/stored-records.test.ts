@@ -5,6 +5,7 @@ import { encodeMessage } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { shareSnapshotKey, shareSnapshotValue } from '../../src/share-state/records/schemas.ts';
 import { decodeShareState, snapshotRecord } from '../../src/share-state/records/share-state-records.ts';
+import { exampleBytes, hex } from '../format-examples.ts';
 
 it('the example in the description of the format is what is written', () => {
   const page = readFileSync(join(import.meta.dirname, '../../../../docs/internals/formats/share-groups.md'), 'utf8');
@@ -20,16 +21,6 @@ it('the example in the description of the format is what is written', () => {
   const { key, value } = snapshotRecord(decoded.key, decoded.state, decoded, 1_700_000_000_250);
   expect([hex(key), hex(value)]).toEqual([hex(example.key), hex(example.value)]);
 });
-
-/** The bytes of the lines of an example that begin with `part`. */
-function exampleBytes(lines: string, part: 'key' | 'value'): Uint8Array {
-  const columns = [...lines.matchAll(new RegExp(`^${part} +((?:(?:[0-9a-f]{2})+ +)+)`, 'gm'))];
-  return Buffer.from(columns.map(([, bytes = '']) => bytes.replaceAll(' ', '')).join(''), 'hex');
-}
-
-function hex(bytes: Uint8Array | null): string {
-  return Buffer.from(bytes ?? []).toString('hex');
-}
 
 const key = { groupId: 'workers', topicId: '6f1d7c1e-6a53-4c4e-9c3c-0d5b8c1f2a10', partition: 2 };
 

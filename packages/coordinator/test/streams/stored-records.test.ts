@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OffsetsRecord } from '@streambus/coordinator';
 import { expect, it } from 'vitest';
+import { hex } from '../format-examples.ts';
 import { StreamsFixture, shownTasks } from './fixture.ts';
 
 /** Records that Apache Kafka 4.4 wrote for streams groups, in hexadecimal: the key, and the value or `null`. */
@@ -48,7 +49,3 @@ it('a group that Apache Kafka was reconciling has its members, tasks and epochs'
     ['m3', 4, undefined, [], ['0:0']],
   ]);
 });
-
-function hex(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString('hex');
-}

@@ -5,6 +5,7 @@ import { encodeMessage } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { transactionLogKey, transactionLogValue } from '../../src/transactions/records/schemas.ts';
 import { decodeTransactionRecord, transactionRecord } from '../../src/transactions/records/transaction-records.ts';
+import { exampleBytes, hex } from '../format-examples.ts';
 import { createFixture, transactionalId } from './fixture.ts';
 
 it('the example in the description of the format is what is written', () => {
@@ -25,16 +26,6 @@ it('the example in the description of the format is what is written', () => {
   const { key, value } = transactionRecord('payments', decoded?.stored ?? null);
   expect([hex(key), hex(value)]).toEqual([hex(example.key), hex(example.value)]);
 });
-
-/** The bytes of the lines of an example that begin with `part`. */
-function exampleBytes(lines: string, part: 'key' | 'value'): Uint8Array {
-  const columns = [...lines.matchAll(new RegExp(`^${part} +((?:[0-9a-f]{2,} )+)`, 'gm'))];
-  return Buffer.from(columns.map(([, bytes = '']) => bytes.replaceAll(' ', '')).join(''), 'hex');
-}
-
-function hex(bytes: Uint8Array | null): string {
-  return Buffer.from(bytes ?? []).toString('hex');
-}
 
 const value = {
   producerId: 5,

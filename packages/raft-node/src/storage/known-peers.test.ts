@@ -4,16 +4,9 @@ import { openKnownPeers } from './known-peers.ts';
 
 const path = '/raft/peers';
 
-async function emptyDisk() {
-  const disk = createMemoryDisk();
-  await disk.makeDirectory('/raft');
-  await disk.syncDirectory('/');
-  return disk;
-}
-
 describe('known peers', () => {
   it('are known after a loss of power, until they are forgotten', async () => {
-    const disk = await emptyDisk();
+    const disk = createMemoryDisk({ directories: ['/raft'] });
     const peers = await openKnownPeers(disk, path);
     await Promise.all([peers.remember(2, 'two'), peers.remember(3, 'three'), peers.remember(1, 'one')]);
     disk.crash();
@@ -26,7 +19,7 @@ describe('known peers', () => {
   });
 
   it('are not known before they are written down: on a full disk not at all, and when asked again there is space', async () => {
-    const disk = await emptyDisk();
+    const disk = createMemoryDisk({ directories: ['/raft'] });
     const peers = await openKnownPeers(disk, path);
     disk.setCapacity(disk.usedBytes);
     const remembered = peers.remember(2, 'two');
@@ -40,7 +33,7 @@ describe('known peers', () => {
   });
 
   it('that are forgotten are so at once, and may come back with another storage', async () => {
-    const disk = await emptyDisk();
+    const disk = createMemoryDisk({ directories: ['/raft'] });
     const peers = await openKnownPeers(disk, path);
     await peers.remember(2, 'two');
     const forgotten = peers.forget(2);
@@ -52,7 +45,7 @@ describe('known peers', () => {
   });
 
   it('that came back stay known when their removal is applied again after a restart', async () => {
-    const disk = await emptyDisk();
+    const disk = createMemoryDisk({ directories: ['/raft'] });
     const peers = await openKnownPeers(disk, path);
     await peers.remember(2, 'two');
     await peers.forget(2, 7);
@@ -66,7 +59,7 @@ describe('known peers', () => {
   });
 
   it.each([0, 5])('of a file in which byte %i was changed are refused, with file and byte', async (at) => {
-    const disk = await emptyDisk();
+    const disk = createMemoryDisk({ directories: ['/raft'] });
     await (await openKnownPeers(disk, path)).remember(2, 'two');
     const file = await disk.open(path, 'write');
     await file.write([new TextEncoder().encode('#')], at);

@@ -4,16 +4,9 @@ import { hasMark, openStorageMarks } from './storage-marks.ts';
 
 const path = '/raft/peers-marks';
 
-async function emptyDisk() {
-  const disk = createMemoryDisk();
-  await disk.makeDirectory('/raft');
-  await disk.syncDirectory('/');
-  return disk;
-}
-
 describe('storage marks', () => {
   it('survive a loss of power, the own ones and those of peers', async () => {
-    const disk = await emptyDisk();
+    const disk = createMemoryDisk({ directories: ['/raft'] });
     const marks = await openStorageMarks(disk, path);
     await Promise.all([marks.add('a'), marks.remember(2, '7:x'), marks.add('b'), marks.remember(3, '1:y')]);
     await marks.forget(3, undefined);
@@ -23,7 +16,7 @@ describe('storage marks', () => {
   });
 
   it('are not sent before they are durable', async () => {
-    const disk = await emptyDisk();
+    const disk = createMemoryDisk({ directories: ['/raft'] });
     const marks = await openStorageMarks(disk, path);
     disk.setCapacity(disk.usedBytes);
     await expect(marks.add('a')).rejects.toMatchObject({ code: 'DISK_FULL' });
@@ -31,7 +24,7 @@ describe('storage marks', () => {
   });
 
   it('distinguish an older copy from the current storage, and from a peer that was absent for long', async () => {
-    const marks = await openStorageMarks(await emptyDisk(), path);
+    const marks = await openStorageMarks(createMemoryDisk({ directories: ['/raft'] }), path);
     await marks.add('first');
     const copy = marks.own;
     await marks.add('second');

@@ -1,15 +1,15 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { makeTestDirectory } from '../../test/temporary-directory.ts';
 import { createNodeDisk } from './node-disk.ts';
 
 it.each([
   { kind: 'are equal as doubles, as on NTFS', ids: [2n ** 60n, 2n ** 60n + 1n] },
   { kind: 'are unknown', ids: [0n, 0n] },
 ])('renameNew does not mistake an existing file for its own link if their ids $kind', async ({ ids }) => {
-  const directory = fs.mkdtempSync(join(tmpdir(), 'file-ids-'));
+  const directory = makeTestDirectory();
   const [from, to] = [join(directory, 'new'), join(directory, 'existing')];
   for (const path of [from, to]) fs.writeFileSync(path, '');
   const stat = vi.spyOn(fs, 'stat').mockImplementation((path, ...rest: unknown[]) => {
@@ -21,7 +21,6 @@ it.each([
   onTestFinished(() => {
     stat.mockRestore();
     syncBuiltinESMExports();
-    fs.rmSync(directory, { recursive: true });
   });
   await expect(createNodeDisk().renameNew?.(from, to)).rejects.toMatchObject({ code: 'DISK_EXISTS' });
   expect(stat).toHaveBeenCalledTimes(2);

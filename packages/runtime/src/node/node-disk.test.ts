@@ -1,8 +1,8 @@
-import fs, { constants, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
+import fs, { constants, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { makeTestDirectory } from '../../test/temporary-directory.ts';
 import { openToVerify, replaceFile } from '../ports/disk.ts';
 import { createNodeDisk } from './node-disk.ts';
 
@@ -24,18 +24,14 @@ describe('a file opened as durable', () => {
   it.skipIf(process.platform !== 'linux')(
     'has the system sync each write (needs Linux; elsewhere a sync follows it)',
     async () => {
-      const directory = mkdtempSync(join(tmpdir(), 'node-disk-'));
+      const directory = makeTestDirectory();
       const path = join(directory, 'file');
       const disk = createNodeDisk();
-      try {
-        for (const mode of ['write', 'durable'] as const) {
-          const file = await disk.open(path, mode);
-          await file.write([Uint8Array.of(1)], 0);
-          expect(openFlagsOf(path).map((flags) => (flags & constants.O_DSYNC) !== 0)).toEqual([mode === 'durable']);
-          await file.close();
-        }
-      } finally {
-        rmSync(directory, { recursive: true });
+      for (const mode of ['write', 'durable'] as const) {
+        const file = await disk.open(path, mode);
+        await file.write([Uint8Array.of(1)], 0);
+        expect(openFlagsOf(path).map((flags) => (flags & constants.O_DSYNC) !== 0)).toEqual([mode === 'durable']);
+        await file.close();
       }
     },
   );
@@ -44,22 +40,18 @@ describe('a file opened as durable', () => {
 it.skipIf(process.platform !== 'linux')(
   'opens files so that reading a cached part writes no access time (needs Linux)',
   async () => {
-    const directory = mkdtempSync(join(tmpdir(), 'node-disk-'));
+    const directory = makeTestDirectory();
     const path = join(directory, 'file');
-    try {
-      for (const mode of ['write', 'read'] as const) {
-        const file = await createNodeDisk().open(path, mode);
-        expect(openFlagsOf(path).map((flags) => (flags & constants.O_NOATIME) !== 0)).toEqual([true]);
-        await file.close();
-      }
-    } finally {
-      rmSync(directory, { recursive: true });
+    for (const mode of ['write', 'read'] as const) {
+      const file = await createNodeDisk().open(path, mode);
+      expect(openFlagsOf(path).map((flags) => (flags & constants.O_NOATIME) !== 0)).toEqual([true]);
+      await file.close();
     }
   },
 );
 
 it('writes in the event loop only where the caller may be blocked, as a disk can hang', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'node-disk-'));
+  const directory = makeTestDirectory();
   const { writevSync } = fs;
   const blocking: number[] = [];
   fs.writevSync = (descriptor, chunks, position) => {
@@ -78,7 +70,6 @@ it('writes in the event loop only where the caller may be blocked, as a disk can
   } finally {
     fs.writevSync = writevSync;
     syncBuiltinESMExports();
-    rmSync(directory, { recursive: true });
   }
 });
 
@@ -86,29 +77,25 @@ describe('a file opened past the cache of the system', () => {
   it.each([0, 1, 4096, 1024 * 1024, 3 * 1024 * 1024 + 5])(
     'reads %d bytes as they are, from any place',
     async (size) => {
-      const directory = mkdtempSync(join(tmpdir(), 'node-disk-'));
+      const directory = makeTestDirectory();
       const path = join(directory, 'file');
-      try {
-        const content = Uint8Array.from({ length: size }, (_, at) => at % 251);
-        await replaceFile(createNodeDisk(), path, content);
-        const file = await openToVerify(createNodeDisk(), path);
-        for (const [position, length] of [
-          [0, size + 1],
-          [0, 1000],
-          [4095, 5000],
-          [size - 1, 10],
-          [size + 5000, 1],
-        ] as const) {
-          if (position < 0) continue;
-          const target = new Uint8Array(length);
-          const expected = content.subarray(position, position + length);
-          expect(await file.read(target, position)).toBe(expected.length);
-          expect(Buffer.compare(target.subarray(0, expected.length), expected)).toBe(0);
-        }
-        await file.close();
-      } finally {
-        rmSync(directory, { recursive: true });
+      const content = Uint8Array.from({ length: size }, (_, at) => at % 251);
+      await replaceFile(createNodeDisk(), path, content);
+      const file = await openToVerify(createNodeDisk(), path);
+      for (const [position, length] of [
+        [0, size + 1],
+        [0, 1000],
+        [4095, 5000],
+        [size - 1, 10],
+        [size + 5000, 1],
+      ] as const) {
+        if (position < 0) continue;
+        const target = new Uint8Array(length);
+        const expected = content.subarray(position, position + length);
+        expect(await file.read(target, position)).toBe(expected.length);
+        expect(Buffer.compare(target.subarray(0, expected.length), expected)).toBe(0);
       }
+      await file.close();
     },
   );
 });

@@ -1,9 +1,10 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-import { constants, tmpdir } from 'node:os';
+import { constants } from 'node:os';
 import { join } from 'node:path';
 import { getSystemErrorName } from 'node:util';
 import { describe, expect, it, type MockInstance, onTestFinished, vi } from 'vitest';
+import { makeTestDirectory } from '../../test/temporary-directory.ts';
 import { createNodeDisk } from './node-disk.ts';
 
 function install(spy: MockInstance): void {
@@ -20,12 +21,6 @@ function respondTo(call: 'statfs' | 'stat' | 'mkdir', error: Error | null, resul
       (args.at(-1) as (error: Error | null, result?: object) => void)(error, result?.(String(args[0])));
     }),
   );
-}
-
-function makeDirectory(): string {
-  const directory = fs.mkdtempSync(join(tmpdir(), 'streambus-'));
-  onTestFinished(() => fs.rmSync(directory, { recursive: true }));
-  return directory;
 }
 
 it.each([{ bsize: 1_048_576, frsize: 4096 }, { bsize: 4096 }])('counts blocks of 4 KiB for %o', async (sizes) => {
@@ -55,7 +50,7 @@ it('takes an exceeded quota for a full disk, under each name that Node and the w
 
 describe('a lock', () => {
   it('creates no journal, which a full XFS would refuse', async () => {
-    const directory = makeDirectory();
+    const directory = makeTestDirectory();
     const lock = await createNodeDisk().lock(`${directory}/lock`);
     const names = fs.readdirSync(directory).sort();
     await lock.release();
@@ -63,7 +58,7 @@ describe('a lock', () => {
   });
 
   it('blames permissions only if the disk has space for its file', async () => {
-    const path = `${makeDirectory()}/lock`;
+    const path = `${makeTestDirectory()}/lock`;
     fs.mkdirSync(`${path}.db`);
     await expect(createNodeDisk().lock(path)).rejects.toMatchObject({ code: 'DISK_DENIED' });
     install(vi.spyOn(fs.promises, 'writeFile').mockRejectedValue(Object.assign(new Error('full'), { code: 'ENOSPC' })));
@@ -76,7 +71,7 @@ describe('blocks behind the end of a file', () => {
 
   /** A disk with 1 MiB unallocated, and a file that has 3 MiB behind its end. */
   function setUp() {
-    const directory = makeDirectory();
+    const directory = makeTestDirectory();
     fs.mkdirSync(`${directory}/topic`);
     const path = `${directory}/topic/segment`;
     const space = { type: 0x58465342, bsize: mebibyte, bavail: 1 };

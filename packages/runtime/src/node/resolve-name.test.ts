@@ -1,8 +1,8 @@
 import { createSocket, type Socket } from 'node:dgram';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { makeTestDirectory } from '../../test/temporary-directory.ts';
 import { createNameResolver, type ResolveName } from './resolve-name.ts';
 
 /** A DNS server on loopback: IPv4 addresses by name; one that is `silent` never gets a response. */
@@ -54,11 +54,10 @@ function responseTo(query: Buffer, addresses: readonly string[] | undefined): Bu
 describe('a name', () => {
   const dns = new DnsServer();
   const system: string[] = [];
-  let directory: string;
   let resolve: ResolveName;
 
   beforeEach(async () => {
-    directory = mkdtempSync(join(tmpdir(), 'streambus-names-'));
+    const directory = makeTestDirectory();
     const [hostsFile, resolverFile] = [join(directory, 'hosts'), join(directory, 'resolv.conf')];
     writeFileSync(hostsFile, '127.0.0.7 listed\n');
     writeFileSync(resolverFile, 'search pods.test\n');
@@ -74,7 +73,6 @@ describe('a name', () => {
   });
   afterEach(() => {
     dns.stop();
-    rmSync(directory, { recursive: true });
   });
 
   it('is found in the hosts file, by DNS with its search list, or else by the system; one without a response delays no other', async () => {

@@ -1,15 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { AvroSchema, SchemaError } from '../../src/index.ts';
+import { AvroSchema } from '../../src/index.ts';
+import { problemOf } from '../problem-of.ts';
 
-const problemOf = (text: string): string => {
-  try {
-    new AvroSchema(text);
-  } catch (error) {
-    if (error instanceof SchemaError) return `${error.code}: ${error.message}`;
-    throw error;
-  }
-  return 'none';
-};
+const problemIn = (text: string): string => problemOf(() => new AvroSchema(text));
 
 /** Records in a union, each with a field of the one before. */
 const chain = (length: number, first: string): string =>
@@ -45,15 +38,15 @@ describe('Avro schemas', () => {
     ],
     ['["int", "int"]', 'the union has int twice'],
   ])('%s is refused', (text, problem) => {
-    expect(problemOf(text)).toMatch(/^INVALID_SCHEMA: /);
-    expect(problemOf(text)).toContain(problem);
+    expect(problemIn(text)).toMatch(/^INVALID_SCHEMA: /);
+    expect(problemIn(text)).toContain(problem);
   });
 
   const shoe = (field: object) => JSON.stringify({ type: 'record', name: 'Shoe', fields: [{ ...field, type: 'int' }] });
 
   it('may have names in any script if lenient', () => {
     const text = shoe({ name: 'größe' });
-    expect(problemOf(text)).toContain('is not allowed');
+    expect(problemIn(text)).toContain('is not allowed');
     expect(new AvroSchema(text, [], { lenient: true }).decode(Uint8Array.of(84))).toEqual({ größe: 42 });
   });
 
@@ -102,7 +95,7 @@ describe('Avro schemas', () => {
     const writer = new AvroSchema(shoe({ name: 'größe' }), [], { lenient: true });
     const reader = new AvroSchema(shoe({ name: 'size', aliases: ['shoe-size', 'größe'] }));
     expect(reader.decode(Uint8Array.of(84), { writer })).toEqual({ size: 42 });
-    expect(problemOf(shoe({ name: 'size', aliases: [1] }))).toContain('1 is not a name');
+    expect(problemIn(shoe({ name: 'size', aliases: [1] }))).toContain('1 is not a name');
   });
 
   it('keep an alias without a namespace in their text', () => {
@@ -131,7 +124,7 @@ describe('Avro schemas', () => {
     expect(new AvroSchema(schema.resolved).decode(schema.encode({ to: { city: 'Basel' } }))).toEqual({
       to: { city: 'Basel' },
     });
-    expect(problemOf(order)).toContain('com.acme.Order.to: unknown type "com.acme.Place"');
+    expect(problemIn(order)).toContain('com.acme.Order.to: unknown type "com.acme.Place"');
   });
 
   // The numbers are those of Avro's share/test/data/schema-tests.txt.
@@ -172,7 +165,7 @@ describe('hostile Avro schemas and records', () => {
       ),
     ],
   ])('%s is refused', (_, text) => {
-    expect(problemOf(text)).toMatch(/^SCHEMA_TOO_COMPLEX: /);
+    expect(problemIn(text)).toMatch(/^SCHEMA_TOO_COMPLEX: /);
   });
 
   it('are compared in bounded depth, also where they are wide', () => {

@@ -1,21 +1,12 @@
 import { isFull } from '@streambus/runtime/seeds';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { JsonSchema, SchemaError } from '../../src/index.ts';
+import { JsonSchema } from '../../src/index.ts';
 import { parseJsonSchema } from '../../src/json-schema/parse.ts';
 import { passesScan } from '../../src/json-schema/scan.ts';
 import { planOf } from '../../src/json-schema/scan-plan.ts';
+import { problemOf } from '../problem-of.ts';
 import { schemaPairs, values } from './random-schemas.ts';
-
-function problemOf(check: () => unknown): string | undefined {
-  try {
-    check();
-    return undefined;
-  } catch (error) {
-    if (error instanceof SchemaError) return error.message;
-    throw error;
-  }
-}
 
 function expectAgreement(schema: JsonSchema, bytes: Buffer): void {
   expect(
@@ -92,7 +83,7 @@ it('checks a long array against a choice of many constants', () => {
   const oneOf = Array.from({ length: 250 }, (_, number) => ({ const: number, title: `n${number}` }));
   const schemaOf = (options: object[]) => new JsonSchema(JSON.stringify({ items: { oneOf: options } }));
   const record = Buffer.from(JSON.stringify(Array.from({ length: 5000 }, () => 7)));
-  expect(problemOf(() => schemaOf(oneOf).validate(record))).toBeUndefined();
+  expect(problemOf(() => schemaOf(oneOf).validate(record))).toBe('none');
   expect(problemOf(() => schemaOf(oneOf).validate(Buffer.from('[1,250]')))).toContain('[1]: 250 is not one of');
   expect(problemOf(() => schemaOf([...oneOf, { const: 7 }]).validate(record))).toContain('fits 2 schemas');
 });

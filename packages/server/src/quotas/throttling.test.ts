@@ -200,10 +200,7 @@ describe('the CPU time of requests', () => {
   });
 
   it('does not include the time for which a handler waits', async () => {
-    let release = (): void => {};
-    const released = new Promise<void>((resolve) => {
-      release = resolve;
-    });
+    const { promise: released, resolve: release } = Promise.withResolvers<void>();
     await using test = await bench([[{ clientId: 'app' }, { request_percentage: 1 }]], () => released);
     const client = await test.connect('app');
     client.send(apis.heartbeat, 4, beat);

@@ -1,20 +1,18 @@
 import { once } from 'node:events';
-import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { chmod, writeFile } from 'node:fs/promises';
 import { request } from 'node:http';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import { makeBrokerConfig } from '@streambus/settings';
-import { given, runCommand } from '@streambus-testing/broker';
+import { given, runCommand, useDirectory } from '@streambus-testing/broker';
 import { type RunningBroker, runBroker } from 'streambus/internal';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
 const logger = createRecordingLogger();
 let broker: RunningBroker | undefined;
-let directory = '';
+const directory = useDirectory();
 
 beforeAll(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'streambus-permissions-'));
   const adminPasswordFile = join(directory, 'password');
   await writeFile(adminPasswordFile, 'secret');
   await chmod(adminPasswordFile, 0o600);
@@ -30,7 +28,6 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await broker?.close();
-  await rm(directory, { recursive: true });
 });
 
 const ask = async (user: string, method: string, path: string, body?: object): Promise<unknown> => {
