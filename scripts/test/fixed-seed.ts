@@ -12,7 +12,10 @@ beforeEach(({ onTestFailed }) =>
     const variables = Object.entries({ TEST_SEED: seed ?? drawn, TEST_SEEDS: count })
       .map(([variable, value]) => (value === undefined ? '' : `${variable}=${value} `))
       .join('');
-    const script = file.name.endsWith('.long.test.ts') ? 'npm run test:long' : 'npm test';
+    const isLong = file.name.endsWith('.long.test.ts');
+    // Vitest prints errors when the whole run ends, which may be an hour later.
+    if (isLong) console.error(result?.errors?.[0]?.stack?.slice(0, 2000));
+    const script = isLong ? 'npm run test:long' : 'npm test';
     console.error(`Replay: ${variables}${script} -- ${file.name} -t '${name.replace(/[^\w ,:=]/g, '.')}$'`);
   }),
 );
