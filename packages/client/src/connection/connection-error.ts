@@ -85,7 +85,8 @@ export function explainDial(address: string, cause: unknown): ConnectionError {
     const reason = toError(cause.cause ?? cause).message;
     const [problem, text] = diagnoseTls(cause) ?? ['otherTls', `cannot be used with TLS: ${reason}`];
     // A server without TLS closes the connection, but so does a TLS server that is shutting down.
-    const retriable = cause.code !== 'TLS_HANDSHAKE' || codeOf(cause.cause) === 'ECONNRESET';
+    const code = codeOf(cause.cause);
+    const retriable = cause.code !== 'TLS_HANDSHAKE' || code === 'ECONNRESET' || code === 'EPIPE';
     return new ConnectionError('CLIENT_TLS', `${address} ${text}`, { problem, cause, retriable });
   }
   const message = `no broker responds at ${address}: ${reasonOf(cause)}`;

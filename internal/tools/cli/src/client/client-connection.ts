@@ -7,7 +7,10 @@ export interface ClientConnection {
   readonly bootstrapBrokers: string[];
   readonly connectTimeout: number;
   readonly requestTimeout: number;
-  /** For the first responses on a connection. By default, long enough for a broker that is starting. */
+  /**
+   * For the first responses to a probe, which connects only once. By default, a command retries, and waits long enough
+   * for a broker that is starting.
+   */
   readonly contactTimeout?: number;
   /** Default: neither TLS nor authentication. */
   readonly security?: ClientSecurity;

@@ -1,12 +1,23 @@
 import { createServer, type Server, type Socket } from 'node:net';
+import { TLSSocket } from 'node:tls';
+import { createCa } from '@streambus/certificates';
 import { expect, it } from 'vitest';
 import { requireBroker } from './first-contact.ts';
+import { openBroker } from './open-broker.ts';
+import { RegistryClient } from './schemas/registry-client.ts';
 
-/** Something that listens on a free port, and does one thing to each connection. */
-async function serve(respond: (socket: Socket) => void): Promise<{ readonly address: string } & AsyncDisposable> {
-  const server: Server = createServer((socket) => {
+type Backend = (socket: Socket) => void;
+
+const onRequest =
+  (respond: Backend): Backend =>
+  (socket) =>
     socket.on('error', () => {}).once('data', () => respond(socket));
-  });
+const serve = (respond: Backend) => balance(onRequest(respond));
+
+/** Listens on a free port, and passes connections to the backends in turn. */
+async function balance(...backends: readonly Backend[]): Promise<{ readonly address: string } & AsyncDisposable> {
+  let accepted = 0;
+  const server: Server = createServer((socket) => backends[accepted++ % backends.length]?.(socket));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as { port: number };
   const close = (): Promise<void> => new Promise((resolve) => server.close(() => resolve()));
@@ -73,4 +84,53 @@ it.each([
     if (response !== apiVersions) socket.end();
   });
   expect(await contact(server.address)).toBe(`cannot do it: ${server.address} ${found}`);
+});
+
+const { certificate: cert, privateKey: key } = createCa({
+  name: 'broker',
+  validity: { notBefore: new Date(0), notAfter: new Date(1) },
+});
+const tls = { rejectUnauthorized: false };
+const securedTo = (address: string) => ({ ...connectionTo(address), connectTimeout: 60_000, security: { tls } });
+const afterTls =
+  (respond: Backend): Backend =>
+  (socket) =>
+    onRequest(respond)(new TLSSocket(socket, { isServer: true, cert, key }));
+const closing = onRequest((socket) => socket.end());
+
+it.concurrent.for<readonly [string, Backend]>([
+  ['closes during the TLS handshake', closing],
+  ['resets during the TLS handshake', onRequest((socket) => socket.resetAndDestroy())],
+  ['is silent during the TLS handshake', onRequest(() => {})],
+  ['closes after the TLS handshake', afterTls((socket) => socket.end())],
+  ['is silent after the TLS handshake', afterTls(() => {})],
+  ['closes after its first response', afterTls((socket) => socket.end(apiVersions))],
+])('reaches another broker behind a load balancer if one %s', async ([, stopping], { expect }) => {
+  await using server = await balance(stopping, afterTls(asBroker));
+  const connection = securedTo(server.address);
+  expect(await requireBroker(connection, 'cannot do it')).toEqual(connection);
+});
+
+it('retries the later connections of a command too, but not a probe', async () => {
+  await using server = await balance(closing, afterTls(asBroker));
+  const connection = securedTo(server.address);
+  (await openBroker(server.address, connection)).close();
+  await expect(openBroker(server.address, { ...connection, contactTimeout: 60_000 })).rejects.toThrow('handshake');
+});
+
+it('retries a request to a registry that closes during the TLS handshake, even a deletion', async () => {
+  await using server = await balance(
+    closing,
+    afterTls((socket) => socket.end('HTTP/1.0 200 OK\r\n\r\n[1]')),
+  );
+  const registry = new RegistryClient({ urls: [`https://${server.address}`], tls });
+  expect(await registry.ask('DELETE', '/subjects/a').finally(() => registry.close())).toEqual([1]);
+});
+
+it('says that a listener does not use TLS if it closes during every handshake', async () => {
+  await using server = await balance(closing);
+  await expect(requireBroker(securedTo(server.address), 'cannot do it')).rejects.toMatchObject({
+    code: 'CLI_FAILED',
+    message: `cannot do it: ${server.address} does not use TLS: omit --tls-ca`,
+  });
 });

@@ -8,7 +8,7 @@ import { CliError } from '../base/errors.ts';
 import type { ClientSecurity } from '../security/client-security.ts';
 import type { ClientConnection } from './client-connection.ts';
 import { otherBroker } from './client-error.ts';
-import { describeFailure, isRefusal, openBroker } from './open-broker.ts';
+import { describeFailure, isRefusal, openCheckedBroker } from './open-broker.ts';
 
 /** A starting broker accepts connections, and responds when it is ready. */
 const responseTimeoutMs = 15_000;
@@ -23,7 +23,7 @@ const advertisedTimeoutMs = 1000;
 const confirmationBackoffMs = 300;
 
 /**
- * Connects to all addresses at once and authenticates, without the client's retries, so that a mistake shows at once.
+ * Connects to all addresses at once and authenticates, with fewer retries than the client, so that a mistake shows soon.
  *
  * @param what - the beginning of the error message
  * @returns the connection with the mechanism that has worked, and a responding broker as its first address
@@ -164,20 +164,18 @@ async function firstInOrder(attempts: readonly Promise<Contact>[]): Promise<Cont
   }
 }
 
-async function contact(address: string, connection: ClientConnection): Promise<Contact> {
+function contact(address: string, connection: ClientConnection): Promise<Contact> {
   const { contactTimeout: timeoutMs = responseTimeoutMs } = connection;
-  const broker = await openBroker(address, connection, timeoutMs);
-  const hasChoice =
-    (connection.bootstrapBrokers.length > 1 || connection.onUnconfirmed !== undefined) &&
-    broker.versionOf(apis.metadata, taggedMetadataVersion) === taggedMetadataVersion;
-  // A broker that requires authentication responds to ApiVersions, and closes the connection at the next request.
-  if (!hasChoice && connection.security?.credentials !== undefined) return { connection, address, broker };
-  const limits = { version: hasChoice ? taggedMetadataVersion : metadataVersion, timeoutMs };
-  const metadata = await broker.call(apis.metadata, { topics: [] }, limits).catch((thrown) => {
-    broker.close();
-    throw thrown;
+  return openCheckedBroker(address, connection, timeoutMs, async (broker) => {
+    const hasChoice =
+      (connection.bootstrapBrokers.length > 1 || connection.onUnconfirmed !== undefined) &&
+      broker.versionOf(apis.metadata, taggedMetadataVersion) === taggedMetadataVersion;
+    // A broker that requires authentication responds to ApiVersions, and closes the connection at the next request.
+    if (!hasChoice && connection.security?.credentials !== undefined) return { connection, address, broker };
+    const limits = { version: hasChoice ? taggedMetadataVersion : metadataVersion, timeoutMs };
+    const metadata = await broker.call(apis.metadata, { topics: [] }, limits);
+    return { connection, address, broker, metadata };
   });
-  return { connection, address, broker, metadata };
 }
 
 /** Connects to one address, and tries mechanisms until authentication succeeds. @throws ClientError */

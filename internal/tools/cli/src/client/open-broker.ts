@@ -6,12 +6,13 @@ import {
   nodePorts,
 } from '@streambus/client/connection';
 import type { ConnectOptions, TlsOptions } from '@streambus/client/tools';
-import { fallbackTo, randomUuid, type SocketAddress, toError } from '@streambus/runtime';
+import { fallbackTo, onAbort, randomUuid, type SocketAddress, toError } from '@streambus/runtime';
 import { nodeRandom } from '@streambus/runtime/node';
 import { exchangeClientMessages } from '@streambus/security';
 import { parseSocketAddress } from '@streambus/settings';
 import type { ClientSecurity } from '../security/client-security.ts';
 import type { ClientConnection } from './client-connection.ts';
+import { connectWithRetries } from './reconnect.ts';
 
 const passCa = 'pass its CA certificate with --tls-ca FILE';
 const needsCertificate =
@@ -31,13 +32,45 @@ const withFlags: Partial<Record<ConnectionProblem, string>> = {
 /**
  * Connects to `HOST:PORT`, with TLS and authentication if the command has them.
  *
- * @param responseTimeoutMs - for the first responses of the broker
  * @throws ClientError, for {@link describeFailure}
  */
-export async function openBroker(
+export function openBroker(address: string, connection: ClientConnection): Promise<BrokerConnection> {
+  const { requestTimeout, contactTimeout = requestTimeout } = connection;
+  return openCheckedBroker(address, connection, contactTimeout, async (broker) => broker);
+}
+
+/**
+ * Like {@link openBroker}, and returns the result of `check`.
+ *
+ * @param responseTimeoutMs - for the first responses of the broker
+ * @param check - is retried with the handshake, so it must only read
+ */
+export function openCheckedBroker<T>(
   address: string,
-  { clientId, connectTimeout, requestTimeout, contactTimeout, security = {} }: ClientConnection,
-  responseTimeoutMs: number = contactTimeout ?? requestTimeout,
+  connection: ClientConnection,
+  responseTimeoutMs: number,
+  check: (broker: BrokerConnection) => Promise<T>,
+): Promise<T> {
+  const attempt = async (signal?: AbortSignal): Promise<T> => {
+    const broker = await openOnce(address, connection, responseTimeoutMs, signal);
+    const stopListening = signal && onAbort(signal, () => broker.close());
+    try {
+      return await check(broker);
+    } catch (thrown) {
+      broker.close();
+      throw thrown;
+    } finally {
+      stopListening?.();
+    }
+  };
+  return connection.contactTimeout === undefined ? connectWithRetries(attempt) : attempt();
+}
+
+async function openOnce(
+  address: string,
+  { clientId, connectTimeout, requestTimeout, security = {} }: ClientConnection,
+  responseTimeoutMs: number,
+  signal: AbortSignal | undefined,
 ): Promise<BrokerConnection> {
   const target = parseSocketAddress(address) ?? { host: '', port: 0 };
   const tls = security.tls as TlsOptions | undefined;
@@ -49,10 +82,11 @@ export async function openBroker(
   };
   const settings = { clientId, tls, sasl: saslOf(security), ...timeouts };
   try {
-    return await BrokerConnection.open(target, settings, { ...ports, dial: () => ports.dial(target, connectTimeout) });
+    const dial = () => ports.dial(target, connectTimeout, signal);
+    return await BrokerConnection.open(target, settings, { ...ports, dial }, signal);
   } catch (thrown) {
     const mayNeedTls = tls === undefined && thrown instanceof ConnectionError && thrown.problem === 'closed';
-    if (!mayNeedTls || !(await speaksTls(target, connectTimeout))) throw thrown;
+    if (!mayNeedTls || signal?.aborted || !(await speaksTls(target, connectTimeout))) throw thrown;
     throw new ConnectionError('CLIENT_TLS', `${address} expects TLS`, { problem: 'needsTls', cause: thrown });
   }
 }

@@ -1,9 +1,10 @@
 import { Agent, type ClientRequest, type IncomingMessage, request as requestHttp } from 'node:http';
 import { request as requestHttps, Agent as TlsAgent } from 'node:https';
-import { toError } from '@streambus/runtime';
+import { delay, toError } from '@streambus/runtime';
 import { type ClientTlsOptions, nodeClock } from '@streambus/runtime/node';
 import type { SaslCredentials } from '@streambus/security';
 import { CliError } from '../../base/errors.ts';
+import { backoffsMs, retryWithinMs } from '../reconnect.ts';
 
 const timeoutMs = 30_000;
 const connectTimeoutMs = 5000;
@@ -147,18 +148,38 @@ export class RegistryClient {
     const failures: string[] = [];
     for (const url of [...this.#urls]) {
       try {
-        const response = await this.#sendTo(url, method, path, body);
+        const response = await this.#sendWithRetries(url, method, path, body);
         // Later requests try the responding address first.
         this.#urls.sort((one, other) => Number(other === url) - Number(one === url));
         return response;
       } catch (thrown) {
         failures.push(`cannot reach ${url}: ${describeFailure(toError(thrown), url)}`);
-        // Only a deletion is not idempotent: repeating it changes the response.
-        if (method === 'DELETE' && thrown instanceof FailedRequest && thrown.wasSent) break;
+        if (!isRepeatable(method, thrown)) break;
       }
     }
     await this.#access.diagnose?.();
     throw new CliError('CLI_FAILED', failures.join('; '));
+  }
+
+  /** The URL may be a load balancer, behind which one broker is stopping. */
+  async #sendWithRetries(
+    url: string,
+    method: string,
+    path: string,
+    body: string | undefined,
+  ): Promise<{ status: number; text: string }> {
+    const endMs = nodeClock.monotonicMs() + retryWithinMs;
+    for (const backoffMs of backoffsMs) {
+      try {
+        return await this.#sendTo(url, method, path, body);
+      } catch (thrown) {
+        if (!isRepeatable(method, thrown) || nodeClock.monotonicMs() >= endMs) throw thrown;
+        const code = codeOf(toError(thrown).cause);
+        if (code === 'ECONNRESET' || code === 'EPIPE') await delay(nodeClock, backoffMs);
+        else if (code !== 'ECONNREFUSED') throw thrown;
+      }
+    }
+    return this.#sendTo(url, method, path, body);
   }
 
   #sendTo(
@@ -173,9 +194,9 @@ export class RegistryClient {
       ...(body === undefined ? {} : { 'content-type': mediaType, 'content-length': Buffer.byteLength(body) }),
       ...(credentials === undefined ? {} : { authorization: formatCredentials(credentials) }),
     };
-    const [start, agent] = url.startsWith('https:')
-      ? ([requestHttps, this.#agents.https] as const)
-      : ([requestHttp, this.#agents.http] as const);
+    const [start, agent, connected] = url.startsWith('https:')
+      ? ([requestHttps, this.#agents.https, 'secureConnect'] as const)
+      : ([requestHttp, this.#agents.http, 'connect'] as const);
     return new Promise((resolve, reject) => {
       let wasSent = false;
       const fail = (thrown: unknown): void => reject(new FailedRequest(toError(thrown).message, wasSent, thrown));
@@ -191,9 +212,9 @@ export class RegistryClient {
         );
         socket
           .once('close', () => late.cancel())
-          .once('connect', () => {
+          .once('connect', () => late.cancel())
+          .once(connected, () => {
             wasSent = true;
-            late.cancel();
           });
       });
       sent.on('response', (response) => readText(response).then(resolve, fail));
@@ -204,10 +225,18 @@ export class RegistryClient {
   }
 }
 
+/** Only a deletion is not idempotent: repeating it changes the response. */
+function isRepeatable(method: string, thrown: unknown): boolean {
+  return !(method === 'DELETE' && thrown instanceof FailedRequest && thrown.wasSent);
+}
+
+function codeOf(cause: unknown): unknown {
+  return cause instanceof Error && 'code' in cause ? cause.code : undefined;
+}
+
 /** A Kafka listener closes the connection if it has no registry, or does not accept the client's certificate. */
 function describeFailure({ message, cause }: Error, url: string): string {
-  const isClosed = cause instanceof Error && 'code' in cause && cause.code === 'ECONNRESET';
-  if (!isClosed) return message;
+  if (codeOf(cause) !== 'ECONNRESET') return message;
   const certificate = url.startsWith('https:') ? 'it may require a client certificate of a CA that it trusts; ' : '';
   return `${message} (${certificate}if this is a broker with schema.registry=false, or Apache Kafka, name a registry's address)`;
 }
