@@ -272,7 +272,8 @@ export const plans: Readonly<Record<string, PagePlan>> = {
     steps: {
       'cluster init': inFiveCommands,
       'cluster wait': inFiveCommands,
-      'users add prometheus': inFiveCommands,
+      'export STREAMBUS_COMMAND_CONFIG': inFiveCommands,
+      'add prometheus': inFiveCommands,
       'deploy/compose': ofRepository,
       'topics list': { skip: 'needs the containers' },
     },
