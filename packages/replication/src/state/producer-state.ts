@@ -97,10 +97,6 @@ export class ProducerStateTable {
     return this.#idle.size + this.#open.size;
   }
 
-  get openCount(): number {
-    return this.#open.size;
-  }
-
   /** The first offset of the earliest open transaction; undefined if none is open. */
   get firstOpenOffset(): number | undefined {
     if (this.#open.size === 0) return undefined;
