@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Latencies } from '../statistics.ts';
 import { connectTo } from './kafka-call.ts';
 import { cpuTimeMs } from './process-usage.ts';
@@ -10,10 +11,8 @@ export interface ProduceLoadOptions {
   readonly pid: number;
   readonly connections: number;
   readonly depth: number;
-  /** One request with its length in front, or several of equal length that are sent in turn. */
-  readonly frame: Buffer | readonly Buffer[];
-  /** Position of the error code in a response, counted from its length prefix. If set, any error fails the load. */
-  readonly errorCodeAt?: number;
+  /** One request with its length in front. */
+  readonly frame: Buffer;
   readonly warmUpMs: number;
   readonly windowMs: number;
 }
@@ -37,34 +36,12 @@ interface Window {
   readonly latencies: Latencies;
 }
 
-/** Hands out requests in turn to all connections, without copying them. */
-class FrameRing {
-  readonly #bytes: Buffer;
-  readonly #frameBytes: number;
-  readonly #count: number;
-  #next = 0;
-
-  constructor({ frame, depth }: ProduceLoadOptions) {
-    const frames = [frame].flat();
-    this.#count = frames.length;
-    this.#frameBytes = frames[0]?.length ?? 0;
-    // The frames repeat, so that `depth` of them are contiguous from any start.
-    const repeats = Math.ceil((frames.length + depth - 1) / frames.length);
-    this.#bytes = Buffer.concat(Array.from({ length: repeats }, () => frames).flat());
-  }
-
-  take(count: number): Buffer {
-    const start = this.#next * this.#frameBytes;
-    this.#next = (this.#next + count) % this.#count;
-    return this.#bytes.subarray(start, start + count * this.#frameBytes);
-  }
-}
-
 /** One connection that keeps `depth` requests under way. It counts responses by their bytes: all have the length of the first. */
 class LoadConnection {
   readonly #socket: Socket;
-  readonly #frames: FrameRing;
-  readonly #errorCodeAt: number | undefined;
+  /** The request, `depth` times. */
+  readonly #frames: Buffer;
+  readonly #frameBytes: number;
   readonly #window: Window;
   /** When each request under way was sent; a ring, since responses come in order. */
   readonly #sentMs: Float64Array;
@@ -75,14 +52,12 @@ class LoadConnection {
   #isStopping = false;
   readonly #done = Promise.withResolvers<void>();
   responseCount = 0;
-  /** The first error code that a response had, or 0. */
-  errorCode = 0;
   lastResponse: Buffer = Buffer.alloc(0);
 
-  constructor(socket: Socket, options: ProduceLoadOptions, frames: FrameRing, window: Window) {
+  constructor(socket: Socket, options: ProduceLoadOptions, frames: Buffer, window: Window) {
     this.#socket = socket;
     this.#frames = frames;
-    this.#errorCodeAt = options.errorCodeAt;
+    this.#frameBytes = options.frame.length;
     this.#sentMs = new Float64Array(options.depth);
     this.#window = window;
     socket.on('data', (chunk) => this.#onData(chunk));
@@ -108,7 +83,7 @@ class LoadConnection {
       this.#sentMs[(this.#oldest + this.#underWay + index) % this.#sentMs.length] = now;
     }
     this.#underWay += count;
-    this.#socket.write(this.#frames.take(count));
+    this.#socket.write(this.#frames.subarray(0, count * this.#frameBytes));
   }
 
   #onData(chunk: Buffer): void {
@@ -118,8 +93,6 @@ class LoadConnection {
     const taken = count * this.#responseBytes;
     this.#partial = bytes.subarray(taken);
     if (count === 0) return;
-    for (let at = this.#errorCodeAt ?? taken; at < taken; at += this.#responseBytes)
-      this.errorCode ||= bytes.readInt16BE(at);
     this.lastResponse = bytes.subarray(taken - this.#responseBytes + 4, taken);
     this.#onResponses(count);
     if (!this.#isStopping) this.#send(count);
@@ -143,7 +116,7 @@ class LoadConnection {
 export async function runProduceLoad(options: ProduceLoadOptions): Promise<ProduceLoadResult> {
   const window: Window = { isOpen: false, requests: 0, latencies: new Latencies() };
   const sockets = await Promise.all(Array.from({ length: options.connections }, () => connectTo(options.port)));
-  const frames = new FrameRing(options);
+  const frames = Buffer.concat(Array.from({ length: options.depth }, () => options.frame));
   const connections = sockets.map((socket) => new LoadConnection(socket, options, frames, window));
   for (const connection of connections) connection.start();
   await sleep(options.warmUpMs);
@@ -155,8 +128,6 @@ export async function runProduceLoad(options: ProduceLoadOptions): Promise<Produ
   const seconds = (performance.now() - openedMs) / 1000;
   const processorUs = ((cpuTimeMs(options.pid) - usedMs) * 1000) / window.requests;
   await Promise.all(connections.map((connection) => connection.stop()));
-  const failed = connections.find(({ errorCode }) => errorCode !== 0);
-  if (failed !== undefined) throw new Error(`a Produce request failed with error code ${failed.errorCode}`);
   return {
     requestsPerSecond: window.requests / seconds,
     ...window.latencies.summary(),
@@ -164,8 +135,4 @@ export async function runProduceLoad(options: ProduceLoadOptions): Promise<Produ
     requests: connections.reduce((sum, { responseCount }) => sum + responseCount, 0),
     lastResponses: connections.map(({ lastResponse }) => lastResponse),
   };
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

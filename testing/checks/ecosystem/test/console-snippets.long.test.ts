@@ -5,28 +5,15 @@ import { fileURLToPath } from 'node:url';
 import { skipMissing, startLineProcess } from '@streambus-testing/harness';
 import { startBroker } from 'streambus';
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { type ClientCommand, goFileCommand, javaCommand, pythonCommand } from '../src/index.ts';
+import { goFileCommand } from '../src/index.ts';
+import { type CommandOf, java, node, python } from './support/file-commands.ts';
 import { type SecuredBroker, startSecuredBroker } from './support/secured-broker.ts';
 
 /** Programs for Node find their packages from here. */
 const here = fileURLToPath(new URL('.', import.meta.url));
 const password = "alice's $ecret";
 
-type CommandOf = (file: string) => Promise<ClientCommand>;
-
-const node: CommandOf = async (file) => ({
-  command: process.execPath,
-  parameters: ['--conditions=@streambus/source', file],
-});
 const shell: CommandOf = async (file) => ({ command: 'bash', parameters: [file] });
-const python: CommandOf = async (file) => ({
-  ...(await pythonCommand('confluent_kafka_program.py', 'newest.txt')),
-  parameters: [file],
-});
-const java: CommandOf = async (file) => {
-  const { command, parameters } = await javaCommand('Client', 'clients.xml', '-Dkafka.version=4.4.0');
-  return { command, parameters: [...parameters.slice(0, -1), file] };
-};
 
 const clients: readonly (readonly [client: string, commandOf: CommandOf])[] = [
   ['@streambus/client', node],

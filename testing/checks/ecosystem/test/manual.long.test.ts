@@ -5,7 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { makeTemporaryDirectory, skipMissing, startLineProcess } from '@streambus-testing/harness';
 import { startBroker } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type ClientCommand, goFileCommand, javaCommand, KafkaTools, pythonCommand } from '../src/index.ts';
+import { goFileCommand, KafkaTools } from '../src/index.ts';
+import { type CommandOf, java, node, python } from './support/file-commands.ts';
 import { type SecuredBroker, startSecuredBroker } from './support/secured-broker.ts';
 
 const readPage = (name: string): Promise<string> =>
@@ -21,24 +22,6 @@ function programOf(heading: string): string {
   if (!code.includes('localhost:9092')) throw new Error(`docs/guides/clients.md has no program below ${heading}`);
   return code;
 }
-
-type CommandOf = (file: string) => Promise<ClientCommand>;
-
-const node: CommandOf = async (file) => ({
-  command: process.execPath,
-  parameters: ['--conditions=@streambus/source', file],
-});
-
-/** The file in place of the program of this repository that needs the same packages. */
-const python: CommandOf = async (file) => ({
-  ...(await pythonCommand('confluent_kafka_program.py', 'newest.txt')),
-  parameters: [file],
-});
-
-const java: CommandOf = async (file) => {
-  const { command, parameters } = await javaCommand('Client', 'clients.xml', '-Dkafka.version=4.4.0');
-  return { command, parameters: [...parameters.slice(0, -1), file] };
-};
 
 describe('the programs of docs/guides/clients.md', () => {
   it.for<[heading: string, name: string, commandOf: CommandOf]>([

@@ -1,4 +1,5 @@
-import { isObject, meaningOf } from './meaning.ts';
+import { isJsonObject } from '@streambus/runtime';
+import { meaningOf } from './meaning.ts';
 import type { StoryRequest } from './story.ts';
 
 /** Fields that depend on the version of Confluent's registry. */
@@ -10,7 +11,7 @@ export function isRecorded(request: StoryRequest, expected: unknown, actual: unk
   if (isSchema && typeof actual !== 'object') return isSame(request, expected, actual, 'schema');
   const isRegistration =
     request.method === 'POST' && /^(\/contexts\/[^/]+)?\/subjects\/[^/?]+\/versions(\?|$)/.test(request.path);
-  const essence = isRegistration && isObject(actual) && 'id' in actual ? { id: actual['id'] } : actual;
+  const essence = isRegistration && isJsonObject(actual) && 'id' in actual ? { id: actual['id'] } : actual;
   return isSame(request, isSchema ? expected : strip(expected), isSchema ? essence : strip(essence));
 }
 
@@ -20,7 +21,7 @@ function strip(value: unknown, key = ''): unknown {
   if (Array.isArray(value)) return value.map((item) => strip(item));
   const entries = Object.entries(value).flatMap(([name, given]) => {
     const item = strip(given, name);
-    const isEmpty = ['metadata', 'properties'].includes(name) && isObject(item) && Object.keys(item).length === 0;
+    const isEmpty = ['metadata', 'properties'].includes(name) && isJsonObject(item) && Object.keys(item).length === 0;
     const isDefault = (name === 'schemaType' && item === 'AVRO') || (name === 'disabled' && item === false);
     return optional.has(name) || isEmpty || isDefault ? [] : [[name, item] as const];
   });
@@ -32,7 +33,7 @@ function isSame(request: StoryRequest, expected: unknown, actual: unknown, key =
   if (key === 'schema' && typeof actual === 'string' && expected !== undefined)
     return meaningOf(typeof expected === 'string' ? expected : JSON.stringify(expected)) === meaningOf(actual);
   if (Array.isArray(expected) && Array.isArray(actual)) return hasSameItems(request, expected, actual);
-  if (isObject(expected) && isObject(actual)) {
+  if (isJsonObject(expected) && isJsonObject(actual)) {
     const names = new Set([...Object.keys(expected), ...Object.keys(actual)]);
     return [...names].every((name) => isSame(request, expected[name], actual[name], name));
   }

@@ -1,3 +1,5 @@
+import { isJsonObject } from '@streambus/runtime';
+
 const primitives = new Set(['null', 'boolean', 'int', 'long', 'float', 'double', 'bytes', 'string']);
 
 /** What a schema says, without whitespace, comments, the order of keys and short names of Avro types. */
@@ -14,7 +16,7 @@ export function meaningOf(text: string): string {
 function fullNames(schema: unknown, namespace: string): unknown {
   if (typeof schema === 'string') return primitives.has(schema) ? schema : fullName(schema, namespace);
   if (Array.isArray(schema)) return schema.map((branch) => fullNames(branch, namespace));
-  if (!isObject(schema)) return schema;
+  if (!isJsonObject(schema)) return schema;
   const { type, name } = schema;
   if (['record', 'enum', 'fixed'].includes(type as string) && typeof name === 'string') {
     const { namespace: own = namespace, fields, ...rest } = schema;
@@ -34,13 +36,9 @@ function fullName(name: string, namespace: string): string {
   return name.includes('.') || namespace === '' ? name : `${namespace}.${name}`;
 }
 
-export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
 function sortKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sortKeys);
-  if (!isObject(value)) return value;
+  if (!isJsonObject(value)) return value;
   return Object.fromEntries(
     Object.keys(value)
       .sort()

@@ -8,7 +8,7 @@ export interface CopiedEntry {
   readonly content: Uint8Array | undefined;
 }
 
-/** Names in a directory; none where there is no such directory. */
+/** Names in a directory; none if it is missing, as after a power failure before the first sync. */
 export async function namesIn(disk: MemoryDisk, directory: string): Promise<readonly string[]> {
   if ((await disk.stat(directory)) === undefined) return [];
   return (await disk.list(directory)).map(({ name }) => name);

@@ -1,4 +1,5 @@
 import type { MemoryDisk } from '@streambus/runtime/testing';
+import { namesIn } from '../disk/damage.ts';
 import type { Fault } from './fault-context.ts';
 
 /** A disk hangs for a while. */
@@ -88,12 +89,6 @@ async function flipOneBit(
   await file.sync();
   await file.close();
   return { file: target.file, position };
-}
-
-/** A machine may lose its power before it has made anything durable. */
-async function namesIn(disk: MemoryDisk, directory: string): Promise<readonly string[]> {
-  if ((await disk.stat(directory)) === undefined) return [];
-  return (await disk.list(directory)).map(({ name }) => name);
 }
 
 async function wholeFile(disk: MemoryDisk, file: string): Promise<{ readonly file: string; readonly end: number }> {

@@ -17,10 +17,6 @@ class Promises {
     this.#replacements = [];
   }
 
-  get logUpTo(): number {
-    return this.#logUpTo;
-  }
-
   /**
    * An acknowledgement waits for the disk. What it tells a leader of an earlier term is of the log of that term, and later leaders may have replaced
    * some of it meanwhile: that is as if it had been told before.

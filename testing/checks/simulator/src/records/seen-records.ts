@@ -128,6 +128,6 @@ export function markedRecords(records: Iterable<SeenRecord>): MarkedRecords {
   return { ...marked, open: [...open.values()].flat() };
 }
 
-function textOf(bytes: Uint8Array | null): string {
+export function textOf(bytes: Uint8Array | null): string {
   return Buffer.from(bytes ?? []).toString('latin1');
 }

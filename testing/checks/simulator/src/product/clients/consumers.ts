@@ -1,4 +1,5 @@
 import { ShareConsumer, ShareError } from '@streambus/client';
+import { textOf } from '../../records/seen-records.ts';
 import { checkReading, seeRecord } from '../model/check-reading.ts';
 import { idOf, type Topic } from '../model/ledger.ts';
 import type { Program } from './program.ts';
@@ -109,7 +110,3 @@ const work: Member = async (program, { site, name, handled }, signal, handle) =>
     onError(thrown);
   }
 };
-
-function textOf(bytes: Uint8Array | null): string {
-  return Buffer.from(bytes ?? []).toString('latin1');
-}
