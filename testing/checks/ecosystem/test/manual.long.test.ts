@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { makeTemporaryDirectory, skipMissing, startLineProcess } from '@streambus-testing/harness';
 import { startBroker } from 'streambus';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { goFileCommand, KafkaTools } from '../src/index.ts';
+import { goFileCommand, KafkaTools, pythonCommand } from '../src/index.ts';
 import { type CommandOf, java, node, python } from './support/file-commands.ts';
 import { type SecuredBroker, startSecuredBroker } from './support/secured-broker.ts';
 
