@@ -1,6 +1,6 @@
 import { encodeRecordBatch, encodeTransactionMarker, stampBatch } from '@streambus/kafka';
 import type { ConfigureTopicCommand } from '@streambus/metadata';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { PartitionNotes } from './partition-notes.ts';
 import { planAppend } from './plan-append.ts';
 
@@ -23,7 +23,7 @@ function setUp() {
   const epochOf = (offset: number): number => Math.floor(offset / 1000);
   const partition = { topic: 't', partition: 0, leaderEpoch: 0, producers: [], epochOf, ...ends };
   const notes = new PartitionNotes(store as never, partition as never);
-  return { members, topic, partition, notes };
+  return { store, members, topic, partition, notes };
 }
 
 function batch(offset: number, producerId: number, committed?: boolean): Uint8Array {
@@ -53,6 +53,17 @@ it('notes a limited number of transactions at once', () => {
   const aborted = Array.from({ length: 500 }, (_, index) => ({ producerId: index, firstOffset: index }));
   const records = Buffer.concat(aborted.map(({ producerId }) => batch(producerId, producerId)));
   expect(planAppend(records, aborted, partition as never, notes).missingNotes).toHaveLength(200);
+});
+
+it('stores the notes of many partitions in few commands, and confirms none that is not stored', async () => {
+  const { store, members, notes } = setUp();
+  const configure = vi.spyOn(store, 'configureTopic').mockRejectedValueOnce(new Error('no controller'));
+  const keys = Array.from({ length: 200 }, (_, partition) => `${partition}:0`);
+  const writeAll = () =>
+    Promise.all(keys.map((key) => notes.addTransactions([key]).then(() => members.has(key), String)));
+  expect(await writeAll()).toEqual(keys.map(() => 'Error: no controller'));
+  expect(await writeAll()).toEqual(keys.map(() => true));
+  expect(configure).toHaveBeenCalledTimes(6);
 });
 
 it('keeps the outcome of open transactions for later leaders, and forgets the others', async () => {

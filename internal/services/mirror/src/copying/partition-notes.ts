@@ -10,6 +10,7 @@ import {
   transactionKey,
   transactionsOf,
 } from '../topics/topic-marks.ts';
+import { writeNotes } from './note-writes.ts';
 
 /** The outcome of a transaction in the source cluster. */
 export type Outcome = 'committed' | 'aborted' | 'unknown';
@@ -112,8 +113,8 @@ export class PartitionNotes {
     return this.#change(retentionChanges(this.#configs, retentionMs));
   }
 
-  async #change(changes: readonly ConfigChange[]): Promise<void> {
-    await this.#store.configureTopic({ name: this.#partition.topic, changes });
+  #change(changes: readonly ConfigChange[]): Promise<void> {
+    return writeNotes(this.#store, this.#partition.topic, changes);
   }
 
   #own(kind: RangeKind): readonly Note<RangeKind>[] {
