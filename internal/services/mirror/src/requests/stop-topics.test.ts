@@ -3,6 +3,7 @@ import { delay } from '@streambus/runtime';
 import { createManualClock } from '@streambus/runtime/testing';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { difference } from '../comparison/find-missing.ts';
+import { readDefinition } from '../definition/mirror-definition.ts';
 import { Comparison } from './comparison.ts';
 import type { AppendedRanges } from './partition-reports.ts';
 import { finishStop, stopTopics } from './stop-topics.ts';
@@ -51,4 +52,25 @@ it.each([
   const dependencies = { clock, store, topicsOf: () => [] };
   const stop = stopTopics(dependencies as never, { name: 'old' } as never, { topics: [], acceptLoss: false });
   expect(await clock.until(stop)).toMatchObject({ isStopped: false, isCatchingUp });
+});
+
+it.each([
+  { kind: 'partition', isTemporary: true, halts: 1, isStopped: true },
+  { kind: 'groups', isTemporary: true, halts: 1, isStopped: true },
+  { kind: 'source', isTemporary: true, halts: 1, isStopped: true },
+  { kind: 'partition', isTemporary: true, halts: 5, isStopped: false },
+  { kind: 'partition', isTemporary: false, halts: 1, isStopped: false },
+  { kind: 'records', isTemporary: true, halts: 1, isStopped: false },
+])('halts again only after a transient difference: %o', async ({ kind, isTemporary, halts, isStopped }) => {
+  const afterHalts = Array.from({ length: halts }, () => difference(kind, 'unknown', { isTemporary }));
+  onTestFinished(() => void vi.restoreAllMocks());
+  vi.spyOn(Comparison.prototype, 'refresh').mockResolvedValue();
+  vi.spyOn(Comparison.prototype, 'leftOut').mockResolvedValue([]);
+  vi.spyOn(Comparison.prototype, 'final').mockImplementation(async (drained) => {
+    return { problem: '', partitions: [], missing: drained ? afterHalts.splice(0, 1) : [], completeUntilMs: -1 };
+  });
+  const store = { state: emptyState(), submit: async () => ({ status: 'applied', result: { results: [{}] } }) };
+  const dependencies = { clock: createManualClock(), store, topicsOf: () => [] };
+  const stop = stopTopics(dependencies as never, readDefinition('old', new Map()), { topics: [], acceptLoss: false });
+  expect(await stop).toMatchObject({ isStopped });
 });

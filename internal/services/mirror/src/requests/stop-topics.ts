@@ -39,7 +39,7 @@ const catchUpTimeoutMs = 10_000;
 const stallTimeoutMs = 3000;
 const minAttempts = 3;
 const backoffMs = 100;
-/** How often a stop halts the copy if the source's schedules keep running at that moment. */
+/** How often a stop halts the copy if the source's schedules run, or a leader moves, at that moment. */
 const maxHalts = 5;
 /** A failover must not wait for a source that hangs. A healthy one behind a slow link needs several seconds. */
 const failoverStepTimeoutMs = 20_000;
@@ -67,8 +67,8 @@ type Partitions = ReadonlyMap<string, ReportedPartition>;
  *
  * 1. Waits until nothing is missing. The mirror keeps running.
  * 2. Marks the topics, so that no new leader continues the copy, and lets their leaders halt it.
- * 3. Compares again. Unless the loss is accepted, anything missing undoes step 2. If the source has sent it from its
- *    schedules or delayed records, which keep running when its applications are stopped, step 1 follows again.
+ * 3. Compares again. Unless the loss is accepted, anything missing undoes step 2. If the operator could not have
+ *    prevented it, step 1 follows again.
  * 4. Stores where the copied records end. From here on there is no way back.
  * 5. The leaders end their partitions, and the marks are removed. Topics with a partition that has no leader stay as
  *    they are.
@@ -109,7 +109,7 @@ export async function stopTopics(
   const verdict = { ...after, completeUntilMs, missing: [...after.missing, ...unfinished] };
   if (verdict.missing.length > 0 && !acceptLoss) {
     const refused = await refuse(verdict, false);
-    if (haltsLeft === 1 || !mayBeDeliveries(verdict.missing)) return refused;
+    if (haltsLeft === 1 || !isTransient(verdict.missing)) return refused;
     return await stopTopics(dependencies, mirror, options, haltsLeft - 1);
   }
 
@@ -130,10 +130,18 @@ export async function stopTopics(
 
 const isResumable = ({ configs }: Topic): boolean => phaseOf(configs) === 'halted';
 
-/** Whether only topics are behind whose schedules or delayed records have changed too. */
-function mayBeDeliveries(missing: readonly Difference[]): boolean {
+/** What cannot be verified while a leader or coordinator moves, as they do for some time after a broker's start. */
+const unverifiedKinds: ReadonlySet<string> = new Set(['partition', 'groups', 'source']);
+
+/**
+ * Whether all differences can occur although the source's applications are stopped: something could not be verified, or
+ * a topic is behind whose schedules or delayed records have changed too.
+ */
+function isTransient(missing: readonly Difference[]): boolean {
   const delivering = new Set(missing.filter(({ kind }) => kind === 'delayed').map(({ topic }) => topic));
-  return missing.every(({ topic, isTemporary }) => isTemporary && delivering.has(topic));
+  return missing.every(
+    ({ kind, topic, isTemporary }) => isTemporary && (unverifiedKinds.has(kind) || delivering.has(topic)),
+  );
 }
 
 /** Undoes an interrupted stop of the topics that have to be compared again, which only a running copy does. */
