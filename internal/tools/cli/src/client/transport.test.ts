@@ -1,6 +1,7 @@
 import { createServer } from 'node:net';
 import { manageMirrors } from '@streambus/broker-api';
 import {
+  type Api,
   apiByKey,
   apis,
   createFrameCutter,
@@ -9,6 +10,7 @@ import {
   errorCodes,
   manageQueue,
   queueActions,
+  type ResponseInputOf,
 } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { createTransport } from './transport.ts';
@@ -16,7 +18,7 @@ import { createTransport } from './transport.ts';
 const tlsHandshake = 0x16;
 
 /**
- * A broker without topics that supports Metadata up to version 7, and whose coordinator is loading at first. It does not
+ * A broker without topics that supports Metadata up to version 7, and whose coordinator is not ready at first. It does not
  * respond to mirror requests, and its first request for a queue times out.
  */
 async function startOldBroker({ requestTimeout = 60_000, closesOnMirrorRequest = false } = {}) {
@@ -24,8 +26,9 @@ async function startOldBroker({ requestTimeout = 60_000, closesOnMirrorRequest =
   const apiKeys = [
     { apiKey: apis.metadata.key, minVersion: 0, maxVersion: 7 },
     { apiKey: apis.offsetFetch.key, minVersion: 8, maxVersion: 8 },
+    { apiKey: apis.findCoordinator.key, minVersion: 0, maxVersion: 3 },
   ];
-  const fetchErrors = [errorCodes.COORDINATOR_LOAD_IN_PROGRESS];
+  const fetchErrors = [errorCodes.NOT_COORDINATOR, errorCodes.COORDINATOR_LOAD_IN_PROGRESS];
   const queueErrors = [errorCodes.REQUEST_TIMED_OUT];
   const server = createServer((socket) => {
     const cutter = createFrameCutter();
@@ -46,15 +49,16 @@ async function startOldBroker({ requestTimeout = 60_000, closesOnMirrorRequest =
         }
         const { apiKey, apiVersion, correlationId } = decodeRequestHeader(frame);
         requests.push(`${apiByKey(apiKey)?.name} ${apiVersion}`);
-        const response =
-          apiKey === apis.apiVersions.key
-            ? encodeResponse(apis.apiVersions, apiVersion, correlationId, { errorCode: 0, apiKeys })
-            : apiKey === apis.offsetFetch.key
-              ? encodeResponse(apis.offsetFetch, apiVersion, correlationId, {
-                  groups: [{ groupId: 'billing', topics: [], errorCode: fetchErrors.shift() ?? 0 }],
-                })
-              : encodeResponse(apis.metadata, apiVersion, correlationId, { brokers: [], topics: [] });
-        socket.write(Buffer.concat(response));
+        const respond = <A extends Api>(api: A, response: ResponseInputOf<A>) =>
+          socket.write(Buffer.concat(encodeResponse(api, apiVersion, correlationId, response)));
+        const self = { nodeId: 1, host: '127.0.0.1', port: socket.localPort ?? 0 };
+        if (apiKey === apis.apiVersions.key) respond(apis.apiVersions, { errorCode: 0, apiKeys });
+        else if (apiKey === apis.findCoordinator.key) respond(apis.findCoordinator, { errorCode: 0, ...self });
+        else if (apiKey === apis.metadata.key) respond(apis.metadata, { brokers: [self], topics: [] });
+        else
+          respond(apis.offsetFetch, {
+            groups: [{ groupId: 'billing', topics: [], errorCode: fetchErrors.shift() ?? 0 }],
+          });
       }
     });
   });
@@ -101,10 +105,12 @@ it('reports a timeout of a StreamBus request as a timeout', async () => {
   );
 });
 
-it('retries a group whose coordinator is loading', async () => {
+it('retries a group whose coordinator is moving or loading', async () => {
   await using broker = await startOldBroker();
   const request = { groups: [{ groupId: 'billing', topics: null }] };
-  expect(await broker.transport.call('any', apis.offsetFetch, request)).toMatchObject({ groups: [{ errorCode: 0 }] });
+  const response = await broker.transport.call({ coordinator: 'group', key: 'billing' }, apis.offsetFetch, request);
+  expect(response).toMatchObject({ groups: [{ errorCode: 0 }] });
+  expect(broker.requests.filter((name) => name.startsWith('FindCoordinator'))).toHaveLength(2);
 });
 
 it.each([

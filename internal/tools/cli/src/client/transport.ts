@@ -67,7 +67,7 @@ export function createTransport(
     const attempt = () => endpoint.call(api, request, limits);
     try {
       const response = await Promise.race([
-        isRepeatable ? retry(attempt) : attempt(),
+        isRepeatable ? retry(attempt, isRetriable) : attempt(),
         rejectWithoutController(reached, endpoint.what, ended.signal),
       ]);
       if (api !== options.returnsErrorsOf) refuseError(endpoint.what, transport.user, api, request, response);
@@ -82,7 +82,15 @@ export function createTransport(
     user: userOf(connection),
     async call(target, api, request, limits) {
       if (typeof target === 'string') return send(bootstrap, api, request, limits);
-      const id = 'broker' in target ? target.broker : await findCoordinator(transport, target.coordinator, target.key);
+      if ('coordinator' in target) {
+        const attempt = async () => {
+          const broker = await findCoordinator(transport, target.coordinator, target.key);
+          return transport.call({ broker }, api, request, limits);
+        };
+        // A broker may be named before it knows that it is the coordinator, as for the first group of a cluster.
+        return retry(attempt, (response) => hasEntryError(response, errorCodes.NOT_COORDINATOR));
+      }
+      const id = target.broker;
       const sent = send(await endpointOf(id), api, request, limits);
       const bootstrapBrokers = brokers.filter(({ nodeId }) => nodeId !== id).map(formatSocketAddress);
       if (bootstrapBrokers.length === 0 || !isRead(api, request)) return sent;
@@ -118,13 +126,20 @@ const backoffMs = 300;
 const slowAfterMs = 2000;
 
 /** Returns the last response, which may have an error. */
-async function retry<Response extends object>(attempt: () => Promise<Response>): Promise<Response> {
+async function retry<Response extends object>(
+  attempt: () => Promise<Response>,
+  needsRetry: (response: object) => boolean,
+): Promise<Response> {
   for (const endMs = nodeClock.monotonicMs() + retryTimeoutMs; ; await delay(nodeClock, backoffMs)) {
     const response = await attempt();
-    const { errorCode = 0 } = response as { errorCode?: number };
-    const isRetriable = errorCode === 0 ? isLoading(response) : retriable.includes(errorNameOf(errorCode));
-    if (!isRetriable || nodeClock.monotonicMs() >= endMs) return response;
+    if (!needsRetry(response) || nodeClock.monotonicMs() >= endMs) return response;
   }
+}
+
+function isRetriable(response: object): boolean {
+  const { errorCode = 0 } = response as { errorCode?: number };
+  if (errorCode !== 0) return retriable.includes(errorNameOf(errorCode));
+  return hasEntryError(response, errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
 }
 
 /** @throws CliError if the whole request was refused */
@@ -145,12 +160,10 @@ export function refuseError(what: string, user: string | undefined, api: Api, re
 
 type Entries = readonly { readonly errorCode?: number }[];
 
-/** Whether a coordinator that is still loading its state has refused a single group or transaction. */
-function isLoading(response: object): boolean {
+/** Whether a coordinator has refused a single group or transaction with this error. */
+function hasEntryError(response: object, code: number): boolean {
   const { groups = [], transactionStates = [] } = response as { groups?: Entries; transactionStates?: Entries };
-  return [...groups, ...transactionStates].some(
-    ({ errorCode }) => errorCode === errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
-  );
+  return [...groups, ...transactionStates].some(({ errorCode }) => errorCode === code);
 }
 
 /** The APIs that need Describe on the cluster instead of Alter. */
