@@ -46,12 +46,12 @@ const compressions: Readonly<Record<Codec, number>> = {
 
 type Kafkajs = Omit<typeof kafkajs, 'default'>;
 
-const clientWith = (name: string, library: Kafkajs): Client => ({
+const clientWith = (name: string, library: Kafkajs, producerConfig?: kafkajs.ProducerConfig): Client => ({
   name,
   codecs: ['none', 'gzip', 'snappy', 'lz4', 'zstd'],
   setsTimestamps: true,
   async write(bootstrap, topic, codec, records) {
-    const producer = connect(library, bootstrap).producer();
+    const producer = connect(library, bootstrap).producer(producerConfig);
     await producer.connect();
     try {
       for (const some of pieces(records, 500)) {
@@ -96,6 +96,8 @@ const clientWith = (name: string, library: Kafkajs): Client => ({
 
 /** https://www.npmjs.com/package/kafkajs */
 export const kafkajsClient: Client = clientWith('kafkajs', kafkajs);
+/** For several brokers: when a leader moves, the default producer's retry may store a batch twice. */
+export const idempotentKafkajsClient: Client = clientWith('kafkajs', kafkajs, { idempotent: true });
 /** The same programs with the other package, and its own codecs. */
 export const aliasClient: Client = clientWith('@streambus/kafkajs', alias);
 

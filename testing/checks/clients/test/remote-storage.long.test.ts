@@ -2,7 +2,14 @@ import { mkdir } from 'node:fs/promises';
 import { connect } from '@streambus/client';
 import { type BrokerProcesses, makeTemporaryDirectory, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { hasKcat, kafkajsClient, kcatClient, platformaticClient, type TestRecord } from '../src/index.ts';
+import {
+  hasKcat,
+  idempotentKafkajsClient,
+  kafkajsClient,
+  kcatClient,
+  platformaticClient,
+  type TestRecord,
+} from '../src/index.ts';
 
 const waitOptions = { timeout: 120_000, interval: 200 };
 const readers = [kafkajsClient, platformaticClient, ...(hasKcat ? [kcatClient] : [])];
@@ -52,7 +59,7 @@ it.each(places)(
     for (const name of ['first', 'second']) {
       await cluster.admin.createTopic('events', { partitions: 1, replicas: 3, config });
       const written = recordsOf(name);
-      await kafkajsClient.write(brokers.of(1).bootstrap, 'events', 'none', written);
+      await idempotentKafkajsClient.write(brokers.of(1).bootstrap, 'events', 'none', written);
       // 2 MB for each replica were written.
       await expect.poll(() => sizeOnDisks(brokers), waitOptions).toBeLessThan(600_000);
       for (const reader of readers) {
