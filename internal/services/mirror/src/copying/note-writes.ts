@@ -1,9 +1,8 @@
 import type { ConfigChange, MetadataStore } from '@streambus/metadata';
-import type { Deferred } from '@streambus/runtime';
 
 type Store = Pick<MetadataStore, 'configureTopic'>;
 
-interface Write extends Deferred<void> {
+interface Write extends PromiseWithResolvers<void> {
   readonly changes: readonly ConfigChange[];
 }
 
