@@ -9,10 +9,21 @@ export interface Load {
   readonly unitsPerStep: number;
   readonly stepsPerRound: number;
   readonly warmUpRounds: number;
+  /** Multiplies the number of measured rounds. */
+  readonly scale?: number;
 }
 
 export const loads = {
-  produce: { unit: 'record', brokers: 1, partitions: 6, unitsPerStep: 1000, stepsPerRound: 12, warmUpRounds: 6 },
+  // A full collection comes every seven rounds and costs as much as two. In twelve rounds, one more would add 20 %.
+  produce: {
+    unit: 'record',
+    brokers: 1,
+    partitions: 6,
+    unitsPerStep: 1000,
+    stepsPerRound: 12,
+    warmUpRounds: 6,
+    scale: 5,
+  },
   consume: { unit: 'record', brokers: 1, partitions: 6, unitsPerStep: 10_000, stepsPerRound: 2, warmUpRounds: 4 },
   replicate: { unit: 'record', brokers: 3, partitions: 12, unitsPerStep: 50, stepsPerRound: 8, warmUpRounds: 16 },
   // The broker compiles this path in bursts during its first 300 steps.

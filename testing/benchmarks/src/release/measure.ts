@@ -50,9 +50,9 @@ export async function measureAttempt(load: LoadName, plan: Plan, signal: AbortSi
   const [checkout, baseline] = await Promise.all(starts);
   // The sides alternate strictly: a side that ran twice in a row would find the CPU's caches warm.
   const order = randomInt(2) === 0 ? [checkout, baseline] : [baseline, checkout];
-  const { warmUpRounds, stepsPerRound } = loads[load];
+  const { warmUpRounds, stepsPerRound, scale = 1 }: Load = loads[load];
   const rounds: Round[] = [];
-  while (rounds.length < warmUpRounds + plan.rounds) {
+  while (rounds.length < warmUpRounds + scale * plan.rounds) {
     signal.throwIfAborted();
     for (let steps = 0; steps < stepsPerRound; steps++) for (const side of order) await side.step();
     rounds.push({ checkout: checkout.takeCosts(), baseline: baseline.takeCosts() });
