@@ -127,11 +127,10 @@ export class SpaceReserve {
       const missingBytes = (): number => Math.max(totalBytes, this.#peakBytes) - this.#sizeBytes;
       const growthBytes = (): number => roundDown(Math.min(missingBytes(), spareBytes, maxGrowthBytes));
       const renewalBytes = (): number => roundDown(Math.min(this.#inheritedBytes, spareBytes, maxGrowthBytes));
-      if (growthBytes() <= 0 && renewalBytes() <= 0) {
-        if (spareBytes > 0) await this.#inodes.fill().catch(reportIfProgrammingError);
-        return false;
-      }
+      // Beside the growth, so that the data directory gets both entries during the start.
+      const filling = spareBytes > 0 ? this.#inodes.fill().catch(reportIfProgrammingError) : undefined;
       try {
+        if (growthBytes() <= 0 && renewalBytes() <= 0) return false;
         await this.#withFile((file) =>
           renewalBytes() > 0 ? this.#renew(file, renewalBytes()) : this.#append(file, growthBytes()),
         );
@@ -141,6 +140,8 @@ export class SpaceReserve {
         this.#releasedMs = this.#dependencies.clock.monotonicMs();
         this.#dependencies.logger.debug({ err: thrown }, 'cannot enlarge the reserve of disk space');
         return false;
+      } finally {
+        await filling;
       }
     });
   }
