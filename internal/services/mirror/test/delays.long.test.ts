@@ -1,5 +1,5 @@
 import { delayedRecordActions, manageDelayedRecords, manageSchedules, scheduleActions } from '@streambus/broker-api';
-import { connect, type ReceivedRecord } from '@streambus/client';
+import { connect } from '@streambus/client';
 import { decodeRecords } from '@streambus/kafka';
 import { connectClient } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
@@ -37,8 +37,7 @@ async function start() {
       await expect.poll(() => client.call(manageSchedules, 0, schedule)).toMatchObject({ errorCode: 0 });
     },
     async read() {
-      const records: ReceivedRecord[] = [];
-      for await (const record of cluster.read(topic, { until: 'end' })) records.push(record);
+      const records = await Array.fromAsync(cluster.read(topic, { until: 'end' }));
       const runs = records.filter(({ headers }) => 'streambus.schedule' in headers);
       return {
         values: records.filter((record) => !runs.includes(record)).map(({ value }) => String(value)),

@@ -14,9 +14,7 @@ describe('a queue on a broker, used through the client', () => {
   afterAll(() => cluster.close());
 
   async function listed(queue: Queue, state: Parameters<Queue['jobs']>[0]) {
-    const jobs = [];
-    for await (const job of queue.jobs(state)) jobs.push(job);
-    return jobs;
+    return Array.fromAsync(queue.jobs(state));
   }
 
   it('runs jobs in order, and frees their ids', async () => {
@@ -39,8 +37,7 @@ describe('a queue on a broker, used through the client', () => {
       await expect.poll(() => queue.counts()).toEqual({ ...none, failed });
     }
     await worker.close();
-    const jobs = [];
-    for await (const job of queue.failed()) jobs.push(job);
+    const jobs = await Array.fromAsync(queue.failed());
     const results = await Promise.all(jobs.map((job) => job.retry()));
     expect(results.toSorted()).toEqual(['id-taken', 'retried']);
     await queue.cancel('ann');

@@ -57,8 +57,7 @@ it('shares its receipts with the client', async () => {
   for (const call of [() => replay(1), () => replay(2), () => dismiss(2)])
     await expect(call()).rejects.toMatchObject({ code: 'ALREADY_RESOLVED' });
   await replay(1, { again: true });
-  const sent = [];
-  for await (const record of cluster.read(source, { until: 'end' })) sent.push(record);
+  const sent = await Array.fromAsync(cluster.read(source, { until: 'end' }));
   expect(sent.map(({ value }) => String(value))).toEqual(['edited', 'c', 'edited']);
   expect(sent.flatMap(({ headers }) => Object.keys(headers))).toEqual([]);
 });

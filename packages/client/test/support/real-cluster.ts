@@ -125,9 +125,7 @@ export function enableUpgradeNotices(): void {
 }
 
 export async function collect<Item>(items: AsyncIterable<Item>): Promise<Item[]> {
-  const all: Item[] = [];
-  for await (const item of items) all.push(item);
-  return all;
+  return Array.fromAsync(items);
 }
 
 /** A promise that never settles. */

@@ -38,8 +38,7 @@ function newDisk(beforeOperation: () => void = () => {}): MemoryDisk {
 async function contentOf(store: Pick<SnapshotStore, 'open'>): Promise<{ sessions: number[]; pieces: string[] }> {
   const reader = await store.open();
   if (reader === undefined) throw new Error('there is no snapshot');
-  const payloads: Uint8Array[] = [];
-  for await (const payload of snapshotPayloads(reader)) payloads.push(payload);
+  const payloads = await Array.fromAsync(snapshotPayloads(reader));
   await reader.close();
   const [, second, ...state] = payloads;
   return { sessions: [...(second ?? [])], pieces: state.map((piece) => new TextDecoder().decode(piece)) };

@@ -28,9 +28,7 @@ async function readerOf(sessionBytes: number, pieceBytes: readonly number[]) {
 }
 
 async function payloadsOf(reader: SnapshotReader): Promise<Uint8Array[]> {
-  const payloads: Uint8Array[] = [];
-  for await (const payload of snapshotPayloads(reader)) payloads.push(payload);
-  return payloads;
+  return Array.fromAsync(snapshotPayloads(reader));
 }
 
 describe('reading a snapshot', () => {

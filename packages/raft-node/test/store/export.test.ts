@@ -156,9 +156,7 @@ it('streams the bytes of an export in small pieces, as of the call, until the si
       for (let key = 0; key < 100; key++) tx.set(texts, `${key}`, text.repeat(1000));
     });
   const collect = async (stream: AsyncIterable<Uint8Array>): Promise<Uint8Array[]> => {
-    const pieces: Uint8Array[] = [];
-    for await (const piece of stream) pieces.push(piece);
-    return pieces;
+    return Array.fromAsync(stream);
   };
   await clock.until(fill('a'));
   const controller = new AbortController();

@@ -4,7 +4,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { type Attempt, connect, RetryAfter } from '@streambus/client';
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import { collect, collectWarnings, createHeldHandler, noJobs, quiet, startJobBroker } from './support/job-queues.ts';
+import { collectWarnings, createHeldHandler, noJobs, quiet, startJobBroker } from './support/job-queues.ts';
 
 const call = (target: object, method: string, ...args: unknown[]): Promise<unknown> =>
   Reflect.apply(Reflect.get(target, method), target, args);
@@ -43,7 +43,7 @@ describe('arguments that a call ignores', () => {
     expect(await Promise.all(ids.map(mails.get.bind(mails)))).toMatchObject([{ id: 'a' }, { id: 'b' }]);
     expect(await Promise.all(ids.map(mails.promote.bind(mails)))).toEqual(['promoted', 'promoted']);
     const listings = (['waiting', 'failed'] as const).map(mails.jobs.bind(mails));
-    expect(await Promise.all(listings.map(collect))).toMatchObject([{ length: 2 }, []]);
+    expect(await Promise.all(listings.map((jobs) => Array.fromAsync(jobs)))).toMatchObject([{ length: 2 }, []]);
     expect(await Promise.all(ids.map(mails.unschedule.bind(mails)))).toEqual([false, false]);
     expect(await Promise.all(['a'].map(mails.cancel.bind(mails)))).toEqual(['cancelled']);
     new Set(['b']).forEach(mails.cancel.bind(mails));
@@ -78,8 +78,8 @@ it('aborts reading calls at once during an outage', async () => {
     mails.counts(options),
     mails.status(options),
     mails.schedules(options),
-    collect(mails.jobs('waiting', options)),
-    collect(mails.failed(options)),
+    Array.fromAsync(mails.jobs('waiting', options)),
+    Array.fromAsync(mails.failed(options)),
   ];
   const changes = [mails.cancel('a', options), mails.promote('b', options)];
   await nextTurn();
@@ -149,7 +149,7 @@ describe('closing a client', () => {
     });
     await expect.poll(() => started).toBe(2);
     await Promise.all([cluster.close(), closing.resolve()]);
-    const added = await collect(connect().queue('next').jobs('waiting'));
+    const added = await Array.fromAsync(connect().queue('next').jobs('waiting'));
     expect(added.map(({ data }) => data).sort()).toEqual(['completes', 'fails']);
   });
 

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { connect, countJobs, JobCancelledError, listJobs, removeJobs } from '@streambus/client';
 import { buildRelease, makeTemporaryDirectory, skipMissing, startBrokerProcesses } from '@streambus-testing/harness';
 import { expect, it, type TestContext, vi } from 'vitest';
-import { collect, createHeldHandler, hourMs, noJobs, quiet, startJobBroker } from './support/job-queues.ts';
+import { createHeldHandler, hourMs, noJobs, quiet, startJobBroker } from './support/job-queues.ts';
 
 const unsupported = { code: 'CLIENT_UNSUPPORTED', message: expect.stringContaining('metadata level 19') };
 const kept = { keepMs: hourMs };
@@ -88,7 +88,7 @@ it('ignores no new option until all brokers have them, and then applies them to 
   await brokers.of(topic?.partitions[0]?.leader ?? 0).kill();
   expect(await old.add(2, { id: 'once' })).toMatchObject({ added: false });
   expect(await countJobs(queue)).toEqual({ ...noJobs, delayed: 1, completed: 3, cancelled: 1 });
-  expect(await collect(old.jobs('delayed'))).toMatchObject([{ id: 'globex/later' }]);
+  expect(await Array.fromAsync(old.jobs('delayed'))).toMatchObject([{ id: 'globex/later' }]);
 });
 
 it('gives an old worker with default options the jobs of high priority first', async (context) => {
@@ -122,7 +122,7 @@ it.for(['returns', 'throws'])('a job stays cancelled when its old worker %s', as
   await expect(old.result('cancelled')).rejects.toMatchObject({ code: 'JOB_NOT_FOUND' });
   expect(await old.retryFailed()).toBe(0);
   expect(await old.counts()).toEqual(noJobs);
-  expect((await collect(old.jobs('completed'))).map(({ id }) => id).sort()).toEqual(['next', 'other']);
+  expect((await Array.fromAsync(old.jobs('completed'))).map(({ id }) => id).sort()).toEqual(['next', 'other']);
   expect(await queue.get('cancelled')).toMatchObject({ cancelledAt: expect.any(Date) });
   expect(started).toEqual(['cancelled', 'other', 'next']);
 });

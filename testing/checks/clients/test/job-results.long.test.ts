@@ -1,7 +1,6 @@
 import { JobResultError } from '@streambus/client';
 import { expect, it } from 'vitest';
 import {
-  collect,
   collectWarnings,
   createHeldHandler,
   drain,
@@ -29,7 +28,7 @@ it('keeps a completed job and its result for keepMs, outside the counts', async 
   });
   expect([await reports.get('gone'), await reports.counts()]).toEqual([undefined, noJobs]);
   await broker.advanceTime(2 * hourMs);
-  expect((await collect(reports.jobs('completed'))).map((job) => job.id)).toEqual(['longer']);
+  expect((await Array.fromAsync(reports.jobs('completed'))).map((job) => job.id)).toEqual(['longer']);
   expect(await reports.get(id)).toBeUndefined();
   expect([await reports.clear('completed'), await reports.get('longer')]).toEqual([1, undefined]);
 });
@@ -43,7 +42,7 @@ it('frees the id of a completed job, and gives the result of the next job with i
     const [{ added }, result] = await Promise.all([reports.add(data, { id: 'a' }), reports.result('a')]);
     expect([added, result]).toEqual([true, 2 * data]);
   }
-  expect(await collect(reports.jobs('completed'))).toHaveLength(1);
+  expect(await Array.fromAsync(reports.jobs('completed'))).toHaveLength(1);
 });
 
 it('removes the completed jobs nearest expiry at the limit, and never refuses a job for them', async () => {
@@ -55,7 +54,9 @@ it('removes the completed jobs nearest expiry at the limit, and never refuses a 
     await reports.add(hours, { keepMs: hours * hourMs });
     await drain(broker, reports);
   }
-  await expect.poll(async () => (await collect(reports.jobs('completed'))).map(({ data }) => data)).toEqual([3, 4]);
+  await expect
+    .poll(async () => (await Array.fromAsync(reports.jobs('completed'))).map(({ data }) => data))
+    .toEqual([3, 4]);
 });
 
 it('returns every JSON value, up to 64 KiB', async () => {
@@ -125,7 +126,7 @@ it('shows the success of an id that has failed before', async () => {
   const warnings = collectWarnings();
   expect([await reports.result('a'), await reports.retryFailed()]).toEqual(['new', 0]);
   expect(warnings).toEqual([expect.stringContaining('retryFailed has skipped failed jobs of the queue reports')]);
-  expect(await collect(reports.failed())).toMatchObject([{ data: 'old', isSuperseded: true }]);
+  expect(await Array.fromAsync(reports.failed())).toMatchObject([{ data: 'old', isSuperseded: true }]);
 });
 
 it('retries the last failure of each free id with includeSuperseded', async () => {
@@ -142,7 +143,7 @@ it('retries the last failure of each free id with includeSuperseded', async () =
     await expect(reports.retryFailed(wrong as never)).rejects.toMatchObject({ code: 'CLIENT_INVALID' });
   const warnings = collectWarnings();
   const dataOf = async (state: 'waiting' | 'failed') =>
-    (await collect(reports.jobs(state))).map(({ data }) => data).sort();
+    (await Array.fromAsync(reports.jobs(state))).map(({ data }) => data).sort();
   expect(await reports.retryFailed({ includeSuperseded: true })).toBe(3);
   expect(await dataOf('waiting')).toEqual(['a2', 'b2', 'c2', 'd1']);
   expect(await dataOf('failed')).toEqual(['a1', 'b1', 'c1']);

@@ -1,6 +1,6 @@
 import type { JobTransaction, StandardSchema } from '@streambus/client';
 import { expect, it } from 'vitest';
-import { collect, hourMs, noJobs, quiet, startJobBroker } from './support/job-queues.ts';
+import { hourMs, noJobs, quiet, startJobBroker } from './support/job-queues.ts';
 
 /** Takes longer for a larger number, and refuses a negative one. */
 const Slow: StandardSchema<number, number> = {
@@ -45,7 +45,9 @@ it('creates the queue, and keeps the order of calls that are not awaited', async
   await cluster.transaction('checkout', async (tx) => {
     for (const data of [50, 0, 20]) void tx.add(mails, data);
   });
-  await expect.poll(async () => (await collect(mails.jobs('waiting'))).map(({ data }) => data)).toEqual([50, 0, 20]);
+  await expect
+    .poll(async () => (await Array.fromAsync(mails.jobs('waiting'))).map(({ data }) => data))
+    .toEqual([50, 0, 20]);
 });
 
 it('adds no job of a transaction that throws, or has an add that fails', async () => {
@@ -63,7 +65,7 @@ it('adds no job of a transaction that throws, or has an add that fails', async (
     await expect(done).rejects.toThrow(message);
   }
   await cluster.transaction('checkout', (tx) => tx.add(mails, 2));
-  await expect.poll(async () => (await collect(mails.jobs('waiting'))).map(({ data }) => data)).toEqual([2]);
+  await expect.poll(async () => (await Array.fromAsync(mails.jobs('waiting'))).map(({ data }) => data)).toEqual([2]);
 });
 
 it('turns each record into exactly one job, although attempts fail', async () => {
@@ -76,6 +78,6 @@ it('turns each record into exactly one job, although attempts fail', async () =>
     if (String(value) === '2' && attempt === 1) throw new Error('HTTP 503');
   });
   await expect
-    .poll(async () => (await collect(mails.jobs('waiting'))).map(({ data }) => data))
+    .poll(async () => (await Array.fromAsync(mails.jobs('waiting'))).map(({ data }) => data))
     .toEqual(['1', '2', '3']);
 });

@@ -14,7 +14,7 @@ import {
 import { expect, it, vi } from 'vitest';
 import { runScript } from '../src/index.ts';
 import type { JobPlan } from '../src/job-plan.ts';
-import { collect, hourMs, noJobs, quiet, startJobBroker } from './support/job-queues.ts';
+import { hourMs, noJobs, quiet, startJobBroker } from './support/job-queues.ts';
 
 const unsupported = { code: 'CLIENT_UNSUPPORTED', message: expect.stringContaining('metadata level 16') };
 
@@ -34,7 +34,7 @@ it('refuses the features until all brokers have them, and then survives a failov
     () => cluster.transaction('checkout', (tx) => tx.add(queue, 1, { key: 'a' })),
     () => queue.result('a'),
     () => queue.clear('completed'),
-    () => collect(queue.jobs('completed')),
+    () => Array.fromAsync(queue.jobs('completed')),
   ];
   for (const call of refused) await expect(call()).rejects.toMatchObject(unsupported);
   await cluster.transaction('checkout', (tx) => tx.add(queue, 1, { id: 'a' }));

@@ -25,8 +25,7 @@ async function* inChunks(bytes: Buffer, size: number): AsyncGenerator<Buffer> {
 
 it.each([1, 2, 3, 1000])('reads stdin in pieces of %i bytes', async (size) => {
   const read = async (bytes: Buffer): Promise<Buffer> => {
-    const chunks: Buffer[] = [];
-    for await (const chunk of decodeInput(inChunks(bytes, size), 'stdin')) chunks.push(chunk);
+    const chunks = await Array.fromAsync(decodeInput(inChunks(bytes, size), 'stdin'));
     return Buffer.concat(chunks);
   };
   const marked = Buffer.from(`\uFEFF${text}😀`, 'utf16le');

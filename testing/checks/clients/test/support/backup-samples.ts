@@ -55,9 +55,7 @@ export async function restoreSample(version: Version, directory: string): Promis
 }
 
 async function recordsOf(cluster: Cluster, topic: string) {
-  const records = [];
-  for await (const record of cluster.read(topic, { until: 'end' })) records.push(record);
-  return records;
+  return Array.fromAsync(cluster.read(topic, { until: 'end' }));
 }
 
 export async function valuesOf(cluster: Cluster, topic: string): Promise<string[]> {
@@ -110,8 +108,7 @@ export async function expectVersion7({ bootstrap, ports }: StoredBrokers): Promi
 export async function expectQueue(cluster: Cluster): Promise<void> {
   const mails = cluster.queue('mails');
   const jobs = async (state: JobState) => {
-    const found = [];
-    for await (const job of mails.jobs(state)) found.push(job);
+    const found = await Array.fromAsync(mails.jobs(state));
     return found.sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
   };
   expect((await cluster.admin.topics()).find(({ name }) => name === 'mails')).toMatchObject({

@@ -27,12 +27,6 @@ export function drain(
   return broker.drain(queue, { timeoutMs: 60_000 });
 }
 
-export async function collect<Item>(items: AsyncIterable<Item>): Promise<Item[]> {
-  const all: Item[] = [];
-  for await (const item of items) all.push(item);
-  return all;
-}
-
 /** Collects the messages of process warnings during a test. */
 export function collectWarnings(): string[] {
   const messages: string[] = [];
