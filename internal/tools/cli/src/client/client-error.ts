@@ -94,8 +94,8 @@ function reasonOf(errors: readonly Error[]): string {
   return (innermost && (codeOf(innermost) || innermost.name)) ?? 'unknown reason';
 }
 
-function codeOf(error: Error): string {
-  return 'code' in error && typeof error.code === 'string' ? error.code : '';
+export function codeOf(error: unknown): string {
+  return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : '';
 }
 
 /** Yields the error, the errors that it combines and their causes, outermost first. */

@@ -3,9 +3,9 @@ import { delay, reportIfProgrammingError, StreamBusError } from '@streambus/runt
 import { nodeClock } from '@streambus/runtime/node';
 
 /** Short, because wrong TLS or SASL settings close the connection too, and are reported only after the last retry. */
-export const backoffsMs: readonly number[] = [10, 20, 40, 80, 160, 320];
+const backoffsMs: readonly number[] = [10, 20, 40, 80, 160, 320];
 /** Below the connect timeout, so that a command does not wait for a timeout twice. */
-export const retryWithinMs = 4000;
+const retryWithinMs = 4000;
 const hedgeAfterMs = 2000;
 
 /** Sets up a connection, and closes it if the signal aborts meanwhile. */
@@ -19,9 +19,10 @@ export async function connectWithRetries<T>(attempt: Attempt<T>): Promise<T> {
   const ended = new AbortController();
   const { signal } = ended;
   const result = Promise.withResolvers<T>();
-  retry(attempt, signal).then(result.resolve, result.reject);
+  const connect = (): Promise<T> => retry(() => attempt(signal), retryOfConnection, signal);
+  connect().then(result.resolve, result.reject);
   const hedge = nodeClock.setTimer(hedgeAfterMs, () => {
-    retry(attempt, signal).then(result.resolve, reportIfProgrammingError);
+    connect().then(result.resolve, reportIfProgrammingError);
   });
   try {
     return await result.promise;
@@ -31,19 +32,31 @@ export async function connectWithRetries<T>(attempt: Attempt<T>): Promise<T> {
   }
 }
 
-async function retry<T>(attempt: Attempt<T>, signal: AbortSignal): Promise<T> {
+/** A refused connection is retried at once: a backoff would delay every command that has a dead broker's address. */
+export type Retry = 'never' | 'at once' | 'after backoff';
+
+/** Repeats an attempt on an address that may be a load balancer, behind which one broker is stopping. */
+export async function retry<T>(
+  attempt: () => Promise<T>,
+  retryOf: (thrown: unknown) => Retry,
+  signal?: AbortSignal,
+): Promise<T> {
   const endMs = nodeClock.monotonicMs() + retryWithinMs;
   for (const backoffMs of backoffsMs) {
     try {
-      return await attempt(signal);
+      return await attempt();
     } catch (thrown) {
-      if (!(thrown instanceof StreamBusError && thrown.retriable) || nodeClock.monotonicMs() >= endMs) throw thrown;
-      const problem = thrown instanceof ConnectionError ? thrown.problem : undefined;
-      if (problem === 'timeout') throw thrown;
-      // A backoff for a broker that is down would delay every command that has its address.
-      if (problem !== 'unreachable') await delay(nodeClock, backoffMs);
-      if (signal.aborted) throw thrown;
+      const when = retryOf(thrown);
+      if (when === 'never' || nodeClock.monotonicMs() >= endMs) throw thrown;
+      if (when === 'after backoff') await delay(nodeClock, backoffMs);
+      if (signal?.aborted) throw thrown;
     }
   }
-  return attempt(signal);
+  return attempt();
+}
+
+function retryOfConnection(thrown: unknown): Retry {
+  const problem = thrown instanceof ConnectionError ? thrown.problem : undefined;
+  if (!(thrown instanceof StreamBusError && thrown.retriable) || problem === 'timeout') return 'never';
+  return problem === 'unreachable' ? 'at once' : 'after backoff';
 }

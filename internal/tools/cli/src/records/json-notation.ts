@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { formatExactly, isJsonObject, toError } from '@streambus/runtime';
 import { didYouMean } from '@streambus/settings';
+import { parseJson } from '../base/parse-json.ts';
 import type { ConsumedRecord, RecordContent, RecordHeader, RecordOrigin, SchemaDigests } from './record.ts';
 
 /**
@@ -34,15 +35,6 @@ function formatLine(record: ConsumedRecord, value: string, further = ''): Buffer
   const digests = schemaDigests === undefined ? '' : `,"schemaDigests":${JSON.stringify(schemaDigests)}`;
   const rest = `"headers":${JSON.stringify(headers)}${further}${digests}`;
   return Buffer.from(`{"topic":${JSON.stringify(topic)},${numbers},${texts},${rest}}\n`);
-}
-
-/** Returns undefined if the text is not JSON. */
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });

@@ -1,10 +1,11 @@
 import { Agent, type ClientRequest, type IncomingMessage, request as requestHttp } from 'node:http';
 import { request as requestHttps, Agent as TlsAgent } from 'node:https';
-import { delay, toError } from '@streambus/runtime';
+import { toError } from '@streambus/runtime';
 import { type ClientTlsOptions, nodeClock } from '@streambus/runtime/node';
 import type { SaslCredentials } from '@streambus/security';
 import { CliError } from '../../base/errors.ts';
-import { backoffsMs, retryWithinMs } from '../reconnect.ts';
+import { codeOf } from '../client-error.ts';
+import { type Retry, retry } from '../reconnect.ts';
 
 const timeoutMs = 30_000;
 const connectTimeoutMs = 5000;
@@ -148,7 +149,10 @@ export class RegistryClient {
     const failures: string[] = [];
     for (const url of [...this.#urls]) {
       try {
-        const response = await this.#sendWithRetries(url, method, path, body);
+        const response = await retry(
+          () => this.#sendTo(url, method, path, body),
+          (thrown) => retryOfRequest(method, thrown),
+        );
         // Later requests try the responding address first.
         this.#urls.sort((one, other) => Number(other === url) - Number(one === url));
         return response;
@@ -159,27 +163,6 @@ export class RegistryClient {
     }
     await this.#access.diagnose?.();
     throw new CliError('CLI_FAILED', failures.join('; '));
-  }
-
-  /** The URL may be a load balancer, behind which one broker is stopping. */
-  async #sendWithRetries(
-    url: string,
-    method: string,
-    path: string,
-    body: string | undefined,
-  ): Promise<{ status: number; text: string }> {
-    const endMs = nodeClock.monotonicMs() + retryWithinMs;
-    for (const backoffMs of backoffsMs) {
-      try {
-        return await this.#sendTo(url, method, path, body);
-      } catch (thrown) {
-        if (!isRepeatable(method, thrown) || nodeClock.monotonicMs() >= endMs) throw thrown;
-        const code = codeOf(toError(thrown).cause);
-        if (code === 'ECONNRESET' || code === 'EPIPE') await delay(nodeClock, backoffMs);
-        else if (code !== 'ECONNREFUSED') throw thrown;
-      }
-    }
-    return this.#sendTo(url, method, path, body);
   }
 
   #sendTo(
@@ -230,8 +213,11 @@ function isRepeatable(method: string, thrown: unknown): boolean {
   return !(method === 'DELETE' && thrown instanceof FailedRequest && thrown.wasSent);
 }
 
-function codeOf(cause: unknown): unknown {
-  return cause instanceof Error && 'code' in cause ? cause.code : undefined;
+function retryOfRequest(method: string, thrown: unknown): Retry {
+  if (!isRepeatable(method, thrown)) return 'never';
+  const code = codeOf(toError(thrown).cause);
+  if (code === 'ECONNREFUSED') return 'at once';
+  return code === 'ECONNRESET' || code === 'EPIPE' ? 'after backoff' : 'never';
 }
 
 /** A Kafka listener closes the connection if it has no registry, or does not accept the client's certificate. */

@@ -1,8 +1,9 @@
 import { dirname, join, posix, resolve, sep } from 'node:path';
 import { fallbackTo, isJsonObject, isObject } from '@streambus/runtime';
 import type { SchemaReference, SchemaType } from '@streambus/schemas';
+import { parseJson } from '../../base/parse-json.ts';
 import type { InputContext } from '../../records/input.ts';
-import { parseJson, readSchemaText, type SchemaFile } from './schema-file.ts';
+import { readSchemaText, type SchemaFile } from './schema-file.ts';
 
 export interface Import extends SchemaReference {
   /** The absolute path, if the file was found beside the schema. */

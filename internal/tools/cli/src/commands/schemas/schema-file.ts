@@ -2,6 +2,7 @@ import { isJsonObject } from '@streambus/runtime';
 import type { SchemaType } from '@streambus/schemas';
 import { Option } from 'commander';
 import { CliError } from '../../base/errors.ts';
+import { parseJson } from '../../base/parse-json.ts';
 import { type InputContext, readFileOption } from '../../records/input.ts';
 
 /** The formats, by what `--type` calls them. */
@@ -118,15 +119,6 @@ const maxRegisteredCharacters = 1_048_576;
 export function describeExcess({ path, text }: SchemaFile): string | undefined {
   if (text.length <= maxRegisteredCharacters) return undefined;
   return `${path} has ${text.length} characters, and the registry accepts at most ${maxRegisteredCharacters}`;
-}
-
-/** @returns undefined if it is not JSON, which the parser of schemas reports with its cause */
-export function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 function typeOfText(text: string, isJsonFile: boolean): SchemaType | undefined {

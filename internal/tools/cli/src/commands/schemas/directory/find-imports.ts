@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import { unescape as unescapePath } from 'node:querystring';
 import { isJsonObject } from '@streambus/runtime';
+import { parseJson } from '../../../base/parse-json.ts';
 import { avroNamesIn, documentsIn, importRules } from '../imports.ts';
-import { parseJson } from '../schema-file.ts';
 import type { DirectoryFile } from './read-files.ts';
 
 /** A schema that a file uses. */
