@@ -27,3 +27,7 @@ export interface SaslExchange {
 
 /** A server's first reply is empty where the mechanism has none. */
 export const emptyReply: Uint8Array = new Uint8Array();
+
+export function refused(reason: string, user?: string): SaslStep {
+  return { outcome: 'refused', reason, user };
+}

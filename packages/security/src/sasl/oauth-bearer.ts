@@ -1,6 +1,6 @@
 import { checkArgument, checkResult, conforms, is, isJsonObject, type Rule } from '@streambus/runtime';
 import { isPrincipal, type Principal } from '../principal/principal.ts';
-import { emptyReply, type SaslExchange, type SaslStep } from './exchange.ts';
+import { emptyReply, refused, type SaslExchange } from './exchange.ts';
 import { decodeUtf8 } from './text.ts';
 
 /** The claims of a valid token. */
@@ -61,7 +61,3 @@ const isVerdict: Rule = [
     ('problem' in value || (conforms(value['principal'], isPrincipal) && conforms(value['expiresMs'], is.number()))),
   '{ principal, expiresMs } or { problem }',
 ];
-
-function refused(reason: string, user?: string): SaslStep {
-  return { outcome: 'refused', reason, user };
-}

@@ -1,6 +1,6 @@
 import { checkArgument, checkResult, is } from '@streambus/runtime';
 import { isPrincipal, type Principal } from '../principal/principal.ts';
-import { emptyReply, type SaslExchange, type SaslStep } from './exchange.ts';
+import { emptyReply, refused, type SaslExchange, type SaslStep } from './exchange.ts';
 import { decodeUtf8 } from './text.ts';
 
 /** Checks a password. Resolves with the principal of the user, or undefined if the user or the password is wrong. */
@@ -33,8 +33,4 @@ async function verify(check: PasswordCheck, user: string, password: string): Pro
   const principal = await check(user, password);
   if (!principal) return refused('unknown user or wrong password', user);
   return { outcome: 'accepted', reply: emptyReply, principal: checkResult('check', principal, isPrincipal) };
-}
-
-function refused(reason: string, user?: string): SaslStep {
-  return { outcome: 'refused', reason, user };
 }

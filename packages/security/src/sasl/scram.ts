@@ -1,7 +1,7 @@
 import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
 import { checkArgument, checkFields, checkResult, conforms, is, isPromise } from '@streambus/runtime';
 import { isPrincipal, type Principal } from '../principal/principal.ts';
-import type { SaslExchange, SaslStep } from './exchange.ts';
+import { refused, type SaslExchange, type SaslStep } from './exchange.ts';
 import { type ScramCredential, type ScramMechanism, scramHash, scramMechanisms } from './scram-credential.ts';
 import { type ClientFirstMessage, parseClientFinal, parseClientFirst } from './scram-messages.ts';
 
@@ -93,8 +93,4 @@ function verify(mechanism: ScramMechanism, challenge: Challenge, message: Uint8A
     principal: user.principal,
     expiresMs: user.expiresMs,
   };
-}
-
-function refused(reason: string, user?: string): SaslStep {
-  return { outcome: 'refused', reason, user };
 }
