@@ -1,4 +1,4 @@
-import { assert, type PacedCalls } from '@streambus/runtime';
+import { assert, onAbort, type PacedCalls } from '@streambus/runtime';
 import { cancelled } from '../api/errors.ts';
 import type { CallToken } from '../state/effects.ts';
 
@@ -20,18 +20,16 @@ export class OpenCalls<Response> {
   /**
    * Waits for the response with this token.
    *
-   * @param onAbort - called when the signal is aborted; the promise then rejects with `COORDINATOR_CALL_CANCELLED`
+   * @param cancel - called when the signal is aborted; the promise then rejects with `COORDINATOR_CALL_CANCELLED`
    */
-  begin(token: CallToken, signal: AbortSignal | undefined, onAbort: () => void): Promise<Response> {
+  begin(token: CallToken, signal: AbortSignal | undefined, cancel: () => void): Promise<Response> {
     const { promise, resolve, reject } = Promise.withResolvers<Response>();
-    const abort = (): void => {
+    const forget = onAbort(signal, () => {
       this.#calls.delete(token);
-      signal?.removeEventListener('abort', abort);
-      onAbort();
+      cancel();
       reject(cancelled(signal));
-    };
-    signal?.addEventListener('abort', abort, { once: true });
-    this.#calls.set(token, { resolve, forget: () => signal?.removeEventListener('abort', abort) });
+    });
+    this.#calls.set(token, { resolve, forget });
     return promise;
   }
 

@@ -9,7 +9,7 @@ import {
   metadataLevel,
 } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
-import { withDeadline } from '@streambus/runtime';
+import { onAbort, withDeadline } from '@streambus/runtime';
 import { isPlaceholder } from '../session/placeholder.ts';
 import { type ReconcilerDependencies, startReconciler } from './reconciler.ts';
 import { type LeadershipSource, whileMetadataLeader } from './while-metadata-leader.ts';
@@ -68,10 +68,9 @@ export async function waitForMetadataLevel(
   const unsubscribe = store.subscribe(() => {
     if (isOver()) over.resolve();
   });
-  const onAbort = (): void => over.resolve();
-  signal.addEventListener('abort', onAbort, { once: true });
+  const stopListening = onAbort(signal, over.resolve);
   await withDeadline(over.promise, { clock, timeoutMs: raiseWithinMs });
-  signal.removeEventListener('abort', onAbort);
+  stopListening();
   unsubscribe();
 }
 

@@ -14,7 +14,7 @@ export interface Doubt {
 /** Names the configuration file. */
 export const fileVariable = 'STREAMBUS_CONFIG';
 
-/** What a data directory records of a start, to compare the next one with it. */
+/** The record of a start in its data directory, with which the next start is compared. */
 export interface RecordedSettings {
   /** The settings of the file and the environment that keep data. */
   readonly settings: Readonly<Record<string, string>>;

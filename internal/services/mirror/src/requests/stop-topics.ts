@@ -130,7 +130,7 @@ export async function stopTopics(
 
 const isResumable = ({ configs }: Topic): boolean => phaseOf(configs) === 'halted';
 
-/** What cannot be verified while a leader or coordinator moves, as they do for some time after a broker's start. */
+/** These cannot be verified while a leader or coordinator moves, as they do for some time after a broker's start. */
 const unverifiedKinds: ReadonlySet<string> = new Set(['partition', 'groups', 'source']);
 
 /**

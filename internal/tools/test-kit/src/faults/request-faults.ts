@@ -10,7 +10,7 @@ import {
   type RequestOf,
   type ResponseInputOf,
 } from '@streambus/kafka';
-import { type Clock, type Deferred, delay, type SocketAddress } from '@streambus/runtime';
+import { type Clock, type Deferred, delay, onAbort, type SocketAddress } from '@streambus/runtime';
 import { errorResponse, type Handler, type RequestContext } from '@streambus/server';
 import type { FaultRule } from './fault-rule.ts';
 import { namesIn } from './request-names.ts';
@@ -153,7 +153,7 @@ export class RequestFaults {
   ): Promise<AnyResponse> {
     if (effect.kind !== 'fail') {
       this.#dependencies.disconnect(context.remoteAddress);
-      await aborted(context.signal);
+      await new Promise<void>((resolve) => onAbort(context.signal, resolve));
       return undefined;
     }
     if (api === apis.produce && (request as ProduceRequest).acks === 0) {
@@ -204,13 +204,6 @@ const restartedSession: AnyResponse = {
   throttleTimeMs: 0,
   responses: [],
 };
-
-function aborted(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) resolve();
-    else signal.addEventListener('abort', () => resolve(), { once: true });
-  });
-}
 
 /** Builds the response with which a broker refuses a request. */
 function failedResponse(api: Api, request: object, error: ErrorName): ResponseInputOf<Api> {

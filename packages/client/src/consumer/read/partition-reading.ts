@@ -48,7 +48,7 @@ export class PartitionReading implements RecordSource {
   #hasProbeFailed = false;
   readonly #closed = Promise.withResolvers<void>();
   #isClosed = false;
-  /** What has closed it before it reached `until`, unless the application has called `close`. */
+  /** The reason why it closed before it reached `until`, unless the application has called `close`. */
   #interruptedBy: 'client' | 'signal' | undefined;
 
   constructor(link: ClusterLink, topic: Topic<AnyCodec, AnyCodec>, options: ReadOptions, listener?: ProgressListener) {
