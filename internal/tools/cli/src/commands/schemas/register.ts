@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
+import { parseJson } from '../../base/parse-json.ts';
 import { addConnectionOptions } from '../../client/connection.ts';
 import { subjectPath } from '../../client/schemas/registered-versions.ts';
 import { RefusedRequest, type RegistryClient } from '../../client/schemas/registry-client.ts';
@@ -10,14 +11,7 @@ import { warnOrRefuse } from '../../options/strict.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { warn } from '../../output/warning.ts';
 import { allowOlderOption, type OlderOptions, reportOlder } from './older-version.ts';
-import {
-  allowsEveryRecord,
-  describeOtherJson,
-  parseJson,
-  readSchemaFile,
-  type TypeOption,
-  typeOption,
-} from './schema-file.ts';
+import { allowsEveryRecord, describeOtherJson, readSchemaFile, type TypeOption, typeOption } from './schema-file.ts';
 
 const help = `
 The registry refuses a schema that breaks consumers, by the compatibility level
