@@ -49,16 +49,19 @@ it('a mirror copies compacted topics and transactions of Apache Kafka with their
   });
   const producer = client.producer({ transactionalId: 'till', idempotent: true, maxInFlightRequests: 1 });
   await producer.connect();
-  const send = async (topic: string, value: string, isCommitted = true): Promise<void> => {
+  const send = async (topic: string, value: string, isCommitted = true, keys = [1, 2, 3]): Promise<void> => {
     const transaction = await producer.transaction();
-    const messages = [1, 2, 3].map((key) => ({ key: `${key}`, value, headers: { kind: 'test' } }));
+    const messages = keys.map((key) => ({ key: `${key}`, value, headers: { kind: 'test' } }));
     await transaction.send({ topic, compression: CompressionTypes.GZIP, messages });
     await (isCommitted ? transaction.commit() : transaction.abort());
   };
-  for (const value of ['a', 'b', 'c', 'd']) {
+  for (const value of ['a', 'b', 'c']) {
     await send('prices', value);
     await setTimeout(150);
   }
+  // Each cluster compacts on its own schedule, so they stay equal only if no superseded record is left.
+  await send('prices', 'd', true, [4, 5, 6]);
+  await expect.poll(() => read(source.bootstrap, 'prices', crypto.randomUUID(), 6), waitOptions).toHaveLength(6);
   await send('orders', 'first');
   await send('orders', 'aborted', false);
   await read(source.bootstrap, 'orders', 'kitchen', 3);
