@@ -94,7 +94,6 @@ const clientWith = (name: string, library: Kafkajs, producerConfig?: kafkajs.Pro
   },
 });
 
-/** https://www.npmjs.com/package/kafkajs */
 export const kafkajsClient: Client = clientWith('kafkajs', kafkajs);
 /** For several brokers: when a leader moves, the default producer's retry may store a batch twice. */
 export const idempotentKafkajsClient: Client = clientWith('kafkajs', kafkajs, { idempotent: true });

@@ -3,7 +3,6 @@ import { Consumer, ProduceAcks, Producer, stringDeserializers, stringSerializers
 import { type Client, pieces } from './client.ts';
 import type { TestRecord } from './dataset.ts';
 
-/** https://www.npmjs.com/package/@platformatic/kafka */
 export const platformaticClient: Client = {
   name: '@platformatic/kafka',
   codecs: ['none', 'gzip', 'snappy', 'lz4', 'zstd'],

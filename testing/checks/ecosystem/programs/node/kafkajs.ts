@@ -1,4 +1,3 @@
-/** https://www.npmjs.com/package/kafkajs */
 import kafkajs from 'kafkajs';
 import { Arrivals, bootstrap, login, partitions, serveCommands, topic } from './serve-commands.ts';
 

@@ -1,4 +1,3 @@
-/** https://www.npmjs.com/package/@platformatic/kafka */
 import { setTimeout } from 'node:timers/promises';
 import {
   Admin,

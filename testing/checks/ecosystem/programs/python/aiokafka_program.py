@@ -1,4 +1,4 @@
-"""aiokafka: https://pypi.org/project/aiokafka/"""
+"""The client program of aiokafka."""
 
 import asyncio
 import sys

@@ -1,4 +1,4 @@
-"""librdkafka, by confluent-kafka: https://pypi.org/project/confluent-kafka/"""
+"""The client program of librdkafka, by confluent-kafka."""
 
 import time
 

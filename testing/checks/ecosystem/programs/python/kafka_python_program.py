@@ -1,4 +1,4 @@
-"""kafka-python: https://pypi.org/project/kafka-python/"""
+"""The client program of kafka-python."""
 
 from serve_commands import serve_commands, authorities, bootstrap, mechanism, partitions, password, topic, user
 from kafka import KafkaAdminClient, KafkaConsumer, KafkaProducer, TopicPartition
