@@ -56,7 +56,8 @@ class Client:
             self.consumer.subscribe([topic])
         records = []
         while len(records) < count:
-            for found in self.consumer.poll(timeout_ms=1000, max_records=count - len(records)).values():
+            # kafka-python 3.0 can stay in a rebalance forever if that ends between two polls.
+            for found in self.consumer.poll(timeout_ms=60_000, max_records=count - len(records)).values():
                 records += [f"{record.partition}:{record.offset}:{record.value.decode()}" for record in found]
         self.consumer.commit()
         return records

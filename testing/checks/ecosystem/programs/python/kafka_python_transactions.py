@@ -48,7 +48,8 @@ class Client:
             producer.begin_transaction()
             moved, offsets = [], {}
             while len(moved) < count:
-                for records in consumer.poll(timeout_ms=1000, max_records=count - len(moved)).values():
+                # kafka-python 3.0 can stay in a rebalance forever if that ends between two polls.
+                for records in consumer.poll(timeout_ms=60_000, max_records=count - len(moved)).values():
                     for record in records:
                         producer.send(output, record.value, partition=record.partition)
                         at = TopicPartition(topic, record.partition)
