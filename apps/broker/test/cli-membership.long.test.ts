@@ -33,13 +33,16 @@ async function brokers(word: 'status' | 'metadata'): Promise<readonly string[]> 
 
 describe('cluster', () => {
   it('status shows who belongs to it, for people and for programs', async () => {
-    const { controller, partitions, underReplicated, offline } = await status();
+    const { partitions, underReplicated, offline } = await status();
     expect(await brokers('status')).toEqual(['active', 'active', 'active', 'active']);
     expect((await brokers('metadata')).toSorted()).toEqual(['leader', 'learner', 'voter', 'voter']);
     expect([partitions, underReplicated, offline]).toEqual([0, 0, 0]);
-    const text = await run('status');
-    expect(text).toContain(`controller=${controller}\nBROKER  STATUS  ADDRESS`);
-    expect(text.trimEnd().split('\n')).toHaveLength(7);
+    // On a busy machine, the controller can change between two commands.
+    await vi.waitFor(async () => {
+      const text = await run('status');
+      expect(text).toContain(`controller=${(await status()).controller}\nBROKER  STATUS  ADDRESS`);
+      expect(text.trimEnd().split('\n')).toHaveLength(7);
+    }, waitOptions);
   });
 
   it('transfer-leader makes another broker the controller', async () => {
