@@ -8,6 +8,8 @@ import type { ServiceDefinition, ServiceHost } from '@streambus/service';
 export interface BrokerObserver {
   /** Extra services that run alongside the broker's own. */
   readonly services?: readonly ServiceDefinition[];
+  /** Whether the test has cut this broker off from its clients. */
+  readonly isSilenced?: () => boolean;
   /** The metadata can be read; the other parts are not created yet. */
   onQuorum?(quorum: Quorum): void;
   /** Called when the broker can handle requests. */

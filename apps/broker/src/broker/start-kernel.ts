@@ -61,6 +61,7 @@ export async function startKernel(
   member: Member,
   listeners: Listeners,
   remote: PartitionsDependencies['remote'],
+  isSilenced: (() => boolean) | undefined,
 ): Promise<Kernel> {
   const { config, live, ports, loggers, metrics, peers, closers } = foundation;
   const { dataDirectory, quorum, session, peerWatch } = member;
@@ -99,7 +100,7 @@ export async function startKernel(
   );
   await disks?.monitor.start();
   await session.activate();
-  const { contact, contacts, isolation } = watchContact(foundation, member, elections);
+  const { contact, contacts, isolation } = watchContact(foundation, member, elections, isSilenced);
   const coordinators = await startCoordination(foundation, member, partitions, contact);
   // A topic can be deleted through any broker, so each broker watches for deletions to drop the topic's metrics.
   closers.add(
@@ -174,6 +175,7 @@ function watchContact(
   { config, ports: { clock, logger }, peers, server, closers }: Foundation,
   { quorum, peerWatch }: Member,
   elections: PendingElections,
+  isSilenced: (() => boolean) | undefined,
 ) {
   const { node, store, transport } = quorum;
   const contact = new ControllerContact(config.brokerSessionTimeoutMs, { node, transport, clock });
@@ -181,7 +183,8 @@ function watchContact(
   if (transport === undefined || peerWatch === undefined) return { contact };
   const contacts = new peerWatch.PeerContacts(config.brokerSessionTimeoutMs, { node, store, transport, peers, clock });
   closers.add(() => contacts.stop());
-  const isolation = new peerWatch.Isolation({ node, contact, contacts, elections, server, peers, clock, logger });
+  const dependencies = { node, contact, contacts, elections, server, peers, clock, logger, isSilenced };
+  const isolation = new peerWatch.Isolation(dependencies);
   closers.add(() => isolation.stop());
   return { contact, contacts, isolation };
 }

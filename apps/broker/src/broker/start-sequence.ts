@@ -49,7 +49,7 @@ export async function runStartSequence(foundation: Foundation, observer: BrokerO
     { ...ports, logger: loggers.replicas, store, path, clusterId: identity.clusterId },
     closers,
   );
-  const kernel = await startKernel(foundation, member, listeners, remote);
+  const kernel = await startKernel(foundation, member, listeners, remote, observer.isSilenced);
 
   const host = new ServiceHost([...listServices(remote), ...(observer.services ?? [])], kernel);
   // Retention must not run before it knows which records the services need.

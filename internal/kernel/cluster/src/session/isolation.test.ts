@@ -13,6 +13,7 @@ interface View {
   /** The controller that the connected brokers report. */
   theirs?: number;
   areMute?: boolean;
+  isSilenced?: boolean;
   /** Of nine committed entries. */
   applied?: number;
 }
@@ -47,6 +48,7 @@ function start(view: View) {
     peers: { failOpenRequests },
     clock,
     logger: silentLogger,
+    isSilenced: () => view.isSilenced === true,
   });
   return { view, clock, contact, isolation, limitConnectionAge, failOpenRequests, endWaits };
 }
@@ -89,6 +91,17 @@ it('closes nothing if the broker reconnects at once, as after a pause', async ()
   Object.assign(view, { leader: 2, connected: [2, 3] });
   await clock.advance(1000);
   expect(limitConnectionAge).not.toHaveBeenCalled();
+});
+
+it('closes nothing after a test has silenced the broker, until it loses another lease', async () => {
+  const { view, clock, contact, limitConnectionAge } = start({ isSilenced: true });
+  view.isSilenced = false;
+  for (const isLost of [true, false, true]) {
+    expect(limitConnectionAge).not.toHaveBeenCalledWith(expect.any(Number), expect.anything());
+    contact.isLost = isLost;
+    await clock.advance(200);
+  }
+  expect(limitConnectionAge).toHaveBeenLastCalledWith(300, expect.anything());
 });
 
 it('stays unconfirmed if the majority is lost after it has continued alone', async () => {

@@ -46,6 +46,8 @@ export interface IsolationDependencies {
   readonly peers: Pick<PeerRpc, 'failOpenRequests'>;
   readonly clock: Clock;
   readonly logger: Logger;
+  /** Whether a test has cut the clients off too, so that they must not see a connection close. */
+  readonly isSilenced?: (() => boolean) | undefined;
 }
 
 /**
@@ -57,6 +59,8 @@ export class Isolation {
   /** Applies while the lease has ended. */
   #state: Exclude<IsolationState, 'confirmed'> = 'unconfirmed';
   #wasCutOff = false;
+  /** Stays set until the lease is renewed, because the requests that have waited get their responses before that. */
+  #wasSilenced = false;
   /** For how many checks in a row committed metadata has waited behind this index. */
   #stall = { applied: -1, checks: 0 };
   /** Set from the first isolation until the lease is renewed. */
@@ -101,6 +105,7 @@ export class Isolation {
     else {
       this.#enter('unconfirmed');
       this.#wasCutOff = false;
+      this.#wasSilenced = false;
       this.#stall.checks = 0;
       this.#isolatedSinceMs = undefined;
       this.#reports = new Map();
@@ -109,7 +114,8 @@ export class Isolation {
   }
 
   #checkWithoutLease(): void {
-    const { node, elections, server, peers, clock } = this.#dependencies;
+    const { node, elections, server, peers, clock, isSilenced } = this.#dependencies;
+    this.#wasSilenced ||= isSilenced?.() === true;
     const controller = this.#locateController();
     if (controller !== 'connected') void this.#survey();
     const isCutOff = controller === 'beyond-reach' || controller === 'possibly-beyond-reach';
@@ -128,7 +134,8 @@ export class Isolation {
     this.#isolatedSinceMs ??= clock.monotonicMs();
     const { least, most } = connectionAgeMs;
     const isolatedMs = clock.monotonicMs() - this.#isolatedSinceMs;
-    server.limitConnectionAge(Math.min(most, Math.max(least, isolatedMs / 2)), exemptKeys);
+    const ageMs = Math.min(most, Math.max(least, isolatedMs / 2));
+    server.limitConnectionAge(this.#wasSilenced ? undefined : ageMs, exemptKeys);
     // Brokers that still reach this one wait here on behalf of their own clients.
     if (controller === 'beyond-reach') peers.failOpenRequests();
   }

@@ -43,6 +43,7 @@ interface CatchingUp {
 export interface AgentObserver {
   onServices(services: BrokerServices): void;
   onHost(host: CatchingUp): void;
+  isSilenced(): boolean;
   replaceHandlers(handlers: readonly Handler[], server: KafkaServer): readonly Handler[];
 }
 
@@ -83,6 +84,7 @@ export class LocalAgent implements BrokerAgent {
       onHost: (host) => {
         this.#host = host;
       },
+      isSilenced: () => this.#faults.isPaused,
       replaceHandlers: (handlers, server) => this.#replace(handlers, server),
     };
   }

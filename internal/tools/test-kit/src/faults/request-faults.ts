@@ -63,6 +63,10 @@ export class RequestFaults {
     this.#dependencies = dependencies;
   }
 
+  get isPaused(): boolean {
+    return this.#paused !== undefined;
+  }
+
   add(rule: FaultRule): void {
     this.#faults.set(rule.id, { rule, cleared: new AbortController(), isSpent: false });
     this.#update();
