@@ -1,9 +1,10 @@
 import { describeReplicas, electReplicas } from '@streambus/broker-api';
-import { type ErrorName, errorCode } from '@streambus/kafka';
+import { errorCode } from '@streambus/kafka';
 import { reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { Handler } from '@streambus/server';
 import { clusterErrorName } from '../responses/cluster-errors.ts';
 import { clusterRefusal } from '../responses/cluster-refusal.ts';
+import { failure } from '../responses/failure.ts';
 import type { BrokerServices } from '../services/services.ts';
 
 type Services = Pick<BrokerServices, 'authorizer' | 'logger' | 'store' | 'replicaPositions'>;
@@ -57,7 +58,7 @@ export function electReplicasHandler(services: Services): Handler<typeof electRe
       } catch (thrown) {
         reportIfProgrammingError(thrown);
         const error = toError(thrown);
-        return { ...refused(clusterErrorName(error), error.message), partitions: [] };
+        return { ...failure(clusterErrorName(error), error.message), partitions: [] };
       }
     },
   };
@@ -65,12 +66,5 @@ export function electReplicasHandler(services: Services): Handler<typeof electRe
 
 function tooMany(count: number): ReturnType<typeof refused> {
   const message = `the request names ${count} partitions; one may name at most ${maxPartitionsPerRequest}`;
-  return refused('INVALID_REQUEST', message);
-}
-
-function refused(
-  error: ErrorName,
-  errorMessage: string,
-): { readonly errorCode: number; readonly errorMessage: string } {
-  return { errorCode: errorCode(error), errorMessage };
+  return failure('INVALID_REQUEST', message);
 }

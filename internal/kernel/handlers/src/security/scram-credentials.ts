@@ -17,9 +17,9 @@ import { hasOwnSalt } from '@streambus/metadata/internal';
 import { mapInTurns } from '@streambus/runtime';
 import { clusterResource, scramKeys, scramMechanisms } from '@streambus/security';
 import type { Handler } from '@streambus/server';
+import { type Failure, failure, quoted, success } from '../responses/failure.ts';
 import { metadataErrorName } from '../responses/metadata-errors.ts';
 import type { BrokerServices } from '../services/services.ts';
-import { type Failure, failure, quoted, success } from './failure.ts';
 import { hasRevokingSalt } from './revoking-salt.ts';
 
 type CredentialServices = Pick<BrokerServices, 'authorizer' | 'clock' | 'store'>;
