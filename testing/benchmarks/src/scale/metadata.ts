@@ -216,7 +216,7 @@ function newTopic(index: number): SingleCommand {
   return { kind: 'createTopic', name: `topic-${index}`, topicId, placement };
 }
 
-function apply(machine: MetadataStateMachine, command: SingleCommand): void {
+export function apply(machine: MetadataStateMachine, command: SingleCommand): void {
   const response = machine.apply(command);
   if (response.status === 'refused') throw new Error(`${command.kind}: ${response.refusal.message}`);
 }

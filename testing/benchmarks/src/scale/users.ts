@@ -7,11 +7,11 @@ import {
   maxSecurityChanges,
   metadataFeature,
   type NamedScramCredential,
-  type SingleCommand,
 } from '@streambus/metadata';
 import { createAuthorizer } from 'streambus/internal';
 import { printTable } from '../table.ts';
 import { timeOfEach, usedHeap } from './cpu-time.ts';
+import { apply } from './metadata.ts';
 
 const repetitions = 2000;
 
@@ -81,9 +81,4 @@ function ruleOf(index: number): AccessRule {
     operation: 'read',
     permission: 'allow',
   };
-}
-
-function apply(machine: MetadataStateMachine, command: SingleCommand): void {
-  const response = machine.apply(command);
-  if (response.status === 'refused') throw new Error(`${command.kind}: ${response.refusal.message}`);
 }

@@ -1,12 +1,7 @@
-import type { ShareFetchResponseInput } from '@streambus/kafka';
 import { expect, it } from 'vitest';
-import { connect, groupId, topicId, World } from './world.ts';
+import { acquiredIn, connect, groupId, topicId, World } from './world.ts';
 
 const accept = 1;
-
-function acquiredIn({ responses }: ShareFetchResponseInput) {
-  return responses.flatMap(({ partitions }) => partitions.flatMap(({ acquiredRecords }) => acquiredRecords));
-}
 
 it('records are not delivered again while their acceptance is being stored', async () => {
   const world = new World(1, 1);

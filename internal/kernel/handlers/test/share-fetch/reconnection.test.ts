@@ -1,7 +1,7 @@
 import type { ShareFetchResponseInput } from '@streambus/kafka';
 import { delay } from '@streambus/runtime';
 import { expect, it } from 'vitest';
-import { connect, groupId, type MemberConnection, topicId, World } from './world.ts';
+import { acquiredIn, connect, groupId, type MemberConnection, topicId, World } from './world.ts';
 
 const ownClient = { wantsExtensions: true, reportsAttempts: true };
 const initial = { shareSessionEpoch: 0, topics: topicsWith() };
@@ -16,10 +16,6 @@ function topicsWith(
   ...acknowledgementBatches: { firstOffset: number; lastOffset: number; acknowledgeTypes: number[] }[]
 ) {
   return [{ topicId, partitions: [{ partitionIndex: 0, partitionMaxBytes: 0, acknowledgementBatches }] }];
-}
-
-function acquiredBy({ responses }: ShareFetchResponseInput) {
-  return responses.flatMap(({ partitions }) => partitions.flatMap(({ acquiredRecords }) => acquiredRecords));
 }
 
 async function createWorld(): Promise<World> {
@@ -40,7 +36,7 @@ it('redelivers the records of a connection that only the StreamBus client knows 
   world.produce(3);
   await world.clock.until(world.fetch(connect('a', 0), { ...initial, ...ownClient }));
   const response = await world.clock.until(fetchAfterDelay(world, connect('a', 0)));
-  expect(acquiredBy(response)).toMatchObject(all);
+  expect(acquiredIn(response)).toMatchObject(all);
 });
 
 it("lets Kafka's clients acknowledge the records of their earlier connection", async () => {
@@ -48,7 +44,7 @@ it("lets Kafka's clients acknowledge the records of their earlier connection", a
   world.produce(3);
   await world.clock.until(world.fetch(connect('a', 0), initial));
   const second = connect('a', 0);
-  expect(acquiredBy(await world.clock.until(world.fetch(second, initial)))).toEqual([]);
+  expect(acquiredIn(await world.clock.until(world.fetch(second, initial)))).toEqual([]);
   expect(await world.clock.until(world.acknowledge(second, acceptAll))).toMatchObject(accepted);
 });
 
@@ -60,7 +56,7 @@ it.each([ownClient, {}])('acquires nothing for the waiting fetch of a replaced s
   await world.clock.until(delay(world.clock, 100));
   world.produce(3);
   const responses = await world.clock.until(Promise.all([stale, current]));
-  expect(responses.map(acquiredBy)).toMatchObject([[], all]);
+  expect(responses.map(acquiredIn)).toMatchObject([[], all]);
 });
 
 it('keeps the locks of a new session when a fetch of the closed connection ends late', async () => {
@@ -78,7 +74,7 @@ it('keeps the locks of a new session when a fetch of the closed connection ends 
   await world.clock.until(delay(world.clock, 5500));
   unblocked.resolve();
   const [, response] = await world.clock.until(Promise.all([stale, current]));
-  expect(acquiredBy(response)).toMatchObject(all);
+  expect(acquiredIn(response)).toMatchObject(all);
   expect(await world.clock.until(world.acknowledge(second, { ...acceptAll, shareSessionEpoch: 2 }))).toMatchObject(
     accepted,
   );

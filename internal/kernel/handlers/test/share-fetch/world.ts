@@ -236,3 +236,7 @@ export interface MemberConnection {
 export function connect(memberId: string, broker: number): MemberConnection {
   return { memberId, broker, connection: new AbortController() };
 }
+
+export function acquiredIn({ responses }: ShareFetchResponseInput) {
+  return responses.flatMap(({ partitions }) => partitions.flatMap(({ acquiredRecords }) => acquiredRecords));
+}
