@@ -5,7 +5,7 @@ import { createSeededRandom, type SeededRandom } from '@streambus/runtime/testin
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MapReader, type SentRecord } from './map-reader.ts';
-import { changeLeader, createReplicas, registration } from './replicas.ts';
+import { createReplicas, registration } from './replicas.ts';
 import { testSettings } from './settings.ts';
 
 const deleteRetentionMs = 10_000;
@@ -180,6 +180,13 @@ async function play(seed: number): Promise<void> {
   for (const id of ids) await cluster.catchUp(id);
   for (const id of ids) await cluster.reader().readAll(cluster.of(id));
   await cluster.close();
+}
+
+/** Only who has everything may lead. */
+async function changeLeader(cluster: Cluster, id: number): Promise<void> {
+  await cluster.catchUp(id);
+  if (id !== cluster.leader) cluster.elect(id);
+  await cluster.clock.settle();
 }
 
 function randomRecord({ sent }: Cluster, random: SeededRandom): SentRecord {

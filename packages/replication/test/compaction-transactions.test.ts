@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CommittedReader, type Sent, type SentTransaction } from './committed-reader.ts';
 import type { SentRecord } from './map-reader.ts';
-import { changeLeader, createReplicas, registration } from './replicas.ts';
+import { createReplicas, registration } from './replicas.ts';
 import { testSettings } from './settings.ts';
 
 const deleteRetentionMs = 10_000;
@@ -292,6 +292,13 @@ async function playStep(
       return cluster.write(producer, ...records);
     }
   }
+}
+
+/** Only a replica with all records can become the leader. */
+async function changeLeader(cluster: Cluster, id: number): Promise<void> {
+  await cluster.catchUp(id);
+  if (id !== cluster.leader) cluster.elect(id);
+  await cluster.clock.settle();
 }
 
 function randomRecord({ sent }: Cluster, random: SeededRandom): SentRecord {

@@ -145,10 +145,3 @@ export async function valuesIn(clock: ManualClock, partition: Partition): Promis
     return values;
   });
 }
-
-/** Only a replica with all records can become the leader. */
-export async function changeLeader(cluster: Awaited<ReturnType<typeof createReplicas>>, id: number): Promise<void> {
-  await cluster.catchUp(id);
-  if (id !== cluster.leader) cluster.elect(id);
-  await cluster.clock.settle();
-}

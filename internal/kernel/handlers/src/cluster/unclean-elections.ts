@@ -4,7 +4,7 @@ import { reportIfProgrammingError, toError } from '@streambus/runtime';
 import type { Handler } from '@streambus/server';
 import { clusterErrorName } from '../responses/cluster-errors.ts';
 import { clusterRefusal } from '../responses/cluster-refusal.ts';
-import { failure } from '../responses/failure.ts';
+import { type Failure, failure } from '../responses/failure.ts';
 import type { BrokerServices } from '../services/services.ts';
 
 type Services = Pick<BrokerServices, 'authorizer' | 'logger' | 'store' | 'replicaPositions'>;
@@ -64,7 +64,7 @@ export function electReplicasHandler(services: Services): Handler<typeof electRe
   };
 }
 
-function tooMany(count: number): ReturnType<typeof refused> {
+function tooMany(count: number): Failure {
   const message = `the request names ${count} partitions; one may name at most ${maxPartitionsPerRequest}`;
   return failure('INVALID_REQUEST', message);
 }
