@@ -14,14 +14,14 @@ export interface Load {
 }
 
 export const loads = {
-  // A full collection comes every seven rounds and costs as much as two. In twelve rounds, one more would add 20 %.
+  // A full collection costs as much as three rounds. Several come in the first 30, while the broker's buffers grow.
   produce: {
     unit: 'record',
     brokers: 1,
     partitions: 6,
     unitsPerStep: 1000,
     stepsPerRound: 12,
-    warmUpRounds: 6,
+    warmUpRounds: 32,
     scale: 5,
   },
   consume: { unit: 'record', brokers: 1, partitions: 6, unitsPerStep: 10_000, stepsPerRound: 2, warmUpRounds: 4 },
