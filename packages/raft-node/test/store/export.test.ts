@@ -155,20 +155,17 @@ it('streams the bytes of an export in small pieces, as of the call, until the si
     cluster.store(1).transact((tx) => {
       for (let key = 0; key < 100; key++) tx.set(texts, `${key}`, text.repeat(1000));
     });
-  const collect = async (stream: AsyncIterable<Uint8Array>): Promise<Uint8Array[]> => {
-    return Array.fromAsync(stream);
-  };
   await clock.until(fill('a'));
   const controller = new AbortController();
   const stream = await clock.until(streamExport(cluster.store(2), { signal: controller.signal }));
   const whole = await clock.until(cluster.store(1).export());
   await clock.until(fill('b'));
-  const pieces = await clock.until(collect(stream));
+  const pieces = await clock.until(Array.fromAsync(stream));
   expect(Buffer.concat(pieces).equals(whole)).toBe(true);
   expect(Math.max(...pieces.map(({ length }) => length))).toBeLessThan(20_000);
   controller.abort();
-  await expect(collect(stream)).rejects.toMatchObject({ code: 'RAFT_NODE_ABORTED' });
-  expect((await collect(await streamExport({ export: async () => whole })))[0]).toBe(whole);
+  await expect(Array.fromAsync(stream)).rejects.toMatchObject({ code: 'RAFT_NODE_ABORTED' });
+  expect((await Array.fromAsync(await streamExport({ export: async () => whole })))[0]).toBe(whole);
 });
 
 it.each(['join', 'bootstrap', 'enroll'] as const)(
