@@ -23,12 +23,11 @@ let admin: kafkajs.Admin;
 
 beforeAll(async () => {
   if (given === undefined) {
+    // The heartbeat interval keeps its default, because librdkafka also uses it as the timeout of a heartbeat.
     cluster = await startCluster({
       config: {
         // One coordinator for all groups.
         offsetsTopicNumPartitions: 1,
-        groupConsumerHeartbeatIntervalMs: 1000,
-        groupConsumerMinHeartbeatIntervalMs: 500,
       },
       onLine: (id, line) => brokerLines.push(`${id} ${line}`),
     });

@@ -5,7 +5,6 @@ import { javaCommand, pythonCommand } from '../src/index.ts';
 import { GroupMembers } from './support/group-members.ts';
 
 const partitionCount = 6;
-const settings = ['group.consumer.min.heartbeat.interval.ms=500', 'group.consumer.heartbeat.interval.ms=1000'];
 
 it('a group changes to group.protocol=consumer and back, one member at a time', {
   timeout: 600_000,
@@ -18,7 +17,7 @@ it('a group changes to group.protocol=consumer and back, one member at a time', 
   );
   const classic = { ...consumer, parameters: ['-Dgroup.protocol=classic', ...consumer.parameters] };
   await using directory = await makeTemporaryDirectory();
-  await using broker = await startBrokerProcess({ command: 'dev', dataDir: directory.path, settings });
+  await using broker = await startBrokerProcess({ command: 'dev', dataDir: directory.path });
   const kafka = new kafkajs.Kafka({ brokers: [broker.bootstrap], logLevel: kafkajs.logLevel.NOTHING });
   const admin = kafka.admin();
   await admin.connect();
