@@ -55,6 +55,19 @@ describe('--version', () => {
       stderr: '',
     });
   });
+
+  it.each(['topics -V', 'topics list --json --version', 'restore --version'])('is also read in %s', async (line) => {
+    expect(await runCommand(line.split(' '))).toEqual(await runCommand(['--version']));
+  });
+
+  it.each(['-VbXk3', '-V', '--version', '-h'])('leaves the value %s to its option', async (value) => {
+    const { stdout } = await runCommand(['config', '--json', '--cluster-id', value]);
+    expect(JSON.parse(stdout)['cluster.id'].value).toBe(value);
+  });
+
+  it('is not read from the start of an argument', async () => {
+    expect(await runCommand(['config', '-VbXk3'])).toMatchObject({ code: 2, stdout: '' });
+  });
 });
 
 describe('config', () => {

@@ -1,10 +1,11 @@
 import { textForOutside } from '@streambus/metadata';
 import { manualPage, toError } from '@streambus/runtime';
-import { Command, CommanderError, Help } from 'commander';
+import { type Command, CommanderError, Help } from 'commander';
 import type { CliContext } from './base/context.ts';
 import { CliError, exitCodes } from './base/errors.ts';
 import { addExamples } from './options/examples.ts';
 import { readKafkaActions } from './options/kafka-options.ts';
+import { ProgramCommand } from './options/program-command.ts';
 import { addStrictOptions, applyStrictVariable } from './options/strict.ts';
 
 /** Longer flags have a line of their own, so that descriptions fit into 80 columns. */
@@ -202,7 +203,12 @@ function readHelp(args: readonly string[]): readonly string[] {
 }
 
 function buildProgram(context: CliContext, commands: readonly CommandEntry[]): Command {
-  const program = new Command('streambus')
+  // The version is read from package.json when it is asked for.
+  const showVersion = (): never => {
+    context.stdout.write(`${context.version()}\n`);
+    throw new CommanderError(exitCodes.done, 'commander.version', 'version');
+  };
+  const program = new ProgramCommand('streambus', showVersion)
     .description('An event streaming broker that speaks the Kafka protocol.')
     .commandsGroup(sections.other)
     .helpCommand('help [command]', 'show the help of a command')
@@ -215,11 +221,7 @@ function buildProgram(context: CliContext, commands: readonly CommandEntry[]): C
       outputError: (text, write) => write(`streambus: ${text.replace(/^error: /, '').replace(/\n\(/, ' (')}`),
     })
     .addHelpText('after', examples);
-  // The version is read from package.json when it is asked for.
-  program.option('-V, --version', 'print the version').on('option:version', () => {
-    context.stdout.write(`${context.version()}\n`);
-    throw new CommanderError(exitCodes.done, 'commander.version', 'version');
-  });
+  program.option('-V, --version', 'print the version').on('option:version', showVersion);
   for (const { name, summary, section = 'broker', parent } of commands) {
     if (parent !== undefined) continue;
     program.command(name).description(summary).helpGroup(sections[section]);
