@@ -1,6 +1,7 @@
 import { describeConfig, readMetadata } from '@streambus/client/admin';
 import { fallbackTo } from '@streambus/runtime';
 import { readFrame } from '@streambus/schemas';
+import { parseJson } from '../base/parse-json.ts';
 import { openRegistry } from '../client/schemas/open-registry.ts';
 import { subjectPath } from '../client/schemas/registered-versions.ts';
 import { type RegistryClient, schemaPath } from '../client/schemas/registry-client.ts';
@@ -196,9 +197,5 @@ async function findSchema(
 function isJson(bytes: Buffer | null): boolean {
   const text = bytes?.toString() ?? '';
   if (!/^[[{"]/.test(text)) return /^(?:true|false|null|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?)$/.test(text);
-  try {
-    return JSON.parse(text) !== undefined;
-  } catch {
-    return false;
-  }
+  return parseJson(text) !== undefined;
 }

@@ -3,6 +3,7 @@ import { countedPartitions } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
+import { parseJson } from '../base/parse-json.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../client/connection.ts';
 import { listedPartitions } from '../client/leader-elections.ts';
 import { applyDeletion, type PlannedDeletion, planDeletion } from '../client/records/deletion.ts';
@@ -159,12 +160,8 @@ async function readDeletionFile(
   const refuse = (problem: string): CliError =>
     new CliError('CLI_USAGE', `the file ${path} ${problem}; allowed: ${form}`);
   const text = await readFileOption(context, '--from-file', path);
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    throw refuse('is not valid JSON');
-  }
+  const value = parseJson(text);
+  if (value === undefined) throw refuse('is not valid JSON');
   const partitions: unknown = (value as { readonly partitions?: unknown } | null)?.partitions;
   if (!Array.isArray(partitions) || partitions.length === 0) throw refuse('has no partitions');
   const offsets = new Map<string, number>();

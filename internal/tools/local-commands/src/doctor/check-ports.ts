@@ -7,15 +7,9 @@ import {
   type SocketAddress,
   toError,
 } from '@streambus/runtime';
-import {
-  type BrokerConfig,
-  type ConfigKey,
-  clientListenersOf,
-  formatSocketAddress,
-  peerListenOf,
-} from '@streambus/settings';
+import { type BrokerConfig, type ConfigKey, formatSocketAddress } from '@streambus/settings';
 import { findPortHolder } from '../serve/port-holder.ts';
-import { describePortInUse } from '../serve/port-in-use.ts';
+import { describePortInUse, listenersOf } from '../serve/port-in-use.ts';
 import { type Finding, ok, problem } from './finding.ts';
 
 interface Ports {
@@ -34,15 +28,10 @@ export interface CheckedPorts {
 
 /** Checks whether the broker can listen on its addresses. */
 export async function checkPorts(config: BrokerConfig, ports: Ports): Promise<CheckedPorts> {
-  const listeners: readonly (readonly [ConfigKey, SocketAddress | undefined])[] = [
-    ...clientListenersOf(config).map(({ key, listen }) => [key, listen] as const),
-    ['admin.listen', config.adminListen],
-    ['peer.listen', peerListenOf(config)],
-  ];
   const findings: Finding[] = [];
   let isRunning: boolean | undefined;
   let holder: string | undefined;
-  for (const [key, address] of listeners) {
+  for (const [key, address] of listenersOf(config)) {
     if (address === undefined || address.port === 0) continue;
     const error = await tryPort(address, ports.network);
     const text = `${key} ${formatSocketAddress(address)}`;

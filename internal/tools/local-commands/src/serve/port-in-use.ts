@@ -9,17 +9,22 @@ import {
 } from '@streambus/settings';
 import { findPortHolder } from './port-holder.ts';
 
+/** The addresses that a broker listens on, each with its setting. */
+export function listenersOf(config: BrokerConfig): readonly (readonly [ConfigKey, SocketAddress | undefined])[] {
+  return [
+    ...clientListenersOf(config).map(({ key, listen }) => [key, listen] as const),
+    ['admin.listen', config.adminListen],
+    ['peer.listen', peerListenOf(config)],
+  ];
+}
+
 /**
  * Explains a port conflict: the setting, the process that holds the port, and the remedy. Undefined for any other
  * error.
  */
 export async function explainPortInUse(error: Error, config: BrokerConfig, clock: Clock): Promise<string | undefined> {
   if (!(error instanceof NetworkError) || error.code !== 'NETWORK_ADDRESS_IN_USE') return undefined;
-  const listeners: readonly (readonly [ConfigKey, SocketAddress | undefined])[] = [
-    ...clientListenersOf(config).map(({ key, listen }) => [key, listen] as const),
-    ['admin.listen', config.adminListen],
-    ['peer.listen', peerListenOf(config)],
-  ];
+  const listeners = listenersOf(config);
   const taken = listeners.find(([, address]) => address && error.message.includes(formatSocketAddress(address)));
   const [key, address] = taken ?? [];
   return key && address && describePortInUse({ key, address, first: address }, clock);

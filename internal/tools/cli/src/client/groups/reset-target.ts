@@ -2,6 +2,7 @@ import { type OffsetTarget, partitionName, type TopicPartition } from '@streambu
 import { isJsonObject, nameSome, rethrowProgrammingError, toError } from '@streambus/runtime';
 import { InvalidArgumentError } from 'commander';
 import { CliError } from '../../base/errors.ts';
+import { parseJson } from '../../base/parse-json.ts';
 import { splitLine } from '../../records/csv-notation.ts';
 import { readDuration } from '../start-position.ts';
 
@@ -82,12 +83,8 @@ export function parseOffsets(text: string, group: string, source: string): Reset
 type Refuse = (problem: string) => CliError;
 
 function fromJson(text: string, group: string, refuse: Refuse): SavedGroup {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    throw refuse('is not valid JSON');
-  }
+  const value = parseJson(text);
+  if (value === undefined) throw refuse('is not valid JSON');
   const all = (Array.isArray(value) ? value : [value]).filter(isJsonObject);
   const groups = all.filter((each) => each['group'] === group);
   const partitions = groups.flatMap((each: Readonly<Record<string, unknown>>) => each['partitions'] ?? []);

@@ -4,6 +4,7 @@ import { toError } from '@streambus/runtime';
 import { type ClientTlsOptions, nodeClock } from '@streambus/runtime/node';
 import type { SaslCredentials } from '@streambus/security';
 import { CliError } from '../../base/errors.ts';
+import { parseJson } from '../../base/parse-json.ts';
 import { codeOf } from '../client-error.ts';
 import { type Retry, retry } from '../reconnect.ts';
 
@@ -87,10 +88,8 @@ export class RegistryClient {
       const cause = this.hasCredentials ? 'refused authentication: wrong user, password or token' : 'requires a user';
       throw new RefusedRequest(`Unauthorized: ${this.url} ${cause}`, status);
     }
-    let response: unknown;
-    try {
-      response = JSON.parse(text);
-    } catch {
+    const response = parseJson(text);
+    if (response === undefined) {
       const message = `${this.url}${path} is not a schema registry: it responded with status ${status} and no JSON`;
       throw new CliError('CLI_FAILED', message);
     }

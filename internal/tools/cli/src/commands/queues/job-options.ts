@@ -3,6 +3,7 @@ import { type JobPriority, jobLimits, jobPriorities } from '@streambus/kafka';
 import { toError } from '@streambus/runtime';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { CliError } from '../../base/errors.ts';
+import { parseJson } from '../../base/parse-json.ts';
 import { countOption, onlyOnce, onlyOneChoice } from '../../options/options.ts';
 import { toCell } from '../../output/table.ts';
 import { durationOption } from './control.ts';
@@ -65,12 +66,8 @@ export function withKey(key: string | undefined): string {
 }
 
 export function jsonArgument(text: string): string {
-  try {
-    JSON.parse(text);
-    return text;
-  } catch {
-    throw new InvalidArgumentError(`It must be JSON, such as '{"to":"ann"}' or '"text"'.`);
-  }
+  if (parseJson(text) !== undefined) return text;
+  throw new InvalidArgumentError(`It must be JSON, such as '{"to":"ann"}' or '"text"'.`);
 }
 
 function keepOption(text: string): number {

@@ -1,6 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
+import { parseJson } from '../../base/parse-json.ts';
 import { addConnectionOptions } from '../../client/connection.ts';
 import { subjectPath } from '../../client/schemas/registered-versions.ts';
 import { schemaPath } from '../../client/schemas/registry-client.ts';
@@ -57,11 +58,7 @@ async function run(subject: string | undefined, options: ShowOptions, context: C
 
 /** Registries keep JSON in one line. Only whitespace changes, because `JSON.stringify` would round large numbers. */
 function indent(schema: string): string {
-  try {
-    JSON.parse(schema);
-  } catch {
-    return schema.trimEnd();
-  }
+  if (parseJson(schema) === undefined) return schema.trimEnd();
   let depth = 0;
   const newLine = (): string => `\n${'  '.repeat(depth)}`;
   return schema.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|[{[]\s*[}\]]|[{}[\],:]|\s+/g, (token) => {
