@@ -1,6 +1,6 @@
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { collect, numbered, unique, useRealCluster } from './support/real-cluster.ts';
+import { numbered, unique, useRealCluster } from './support/real-cluster.ts';
 
 const real = useRealCluster();
 
@@ -18,7 +18,7 @@ it('keeps repeated headers, null and the timestamp', async () => {
   const [cluster, topic] = [real.connect(), await real.topic()];
   const timestamp = Date.now() - 1000;
   await cluster.send(topic, { key: 'a', value: null, timestamp, headers: new Map([['tag', ['x', null]]]) });
-  expect(await collect(cluster.read(topic, { until: 'end' }))).toMatchObject([
+  expect(await Array.fromAsync(cluster.read(topic, { until: 'end' }))).toMatchObject([
     { value: null, timestamp, headers: { tag: [Buffer.from('x'), null] } },
   ]);
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type Admin, type ClientError, type Cluster, type ReceivedRecord, text, topic } from '../src/index.ts';
 import { readOptions } from '../src/support/options/check-options.ts';
 import { Interceptor } from './support/intercept.ts';
-import { collect, isExternal, numbered, unique, useRealCluster } from './support/real-cluster.ts';
+import { isExternal, numbered, unique, useRealCluster } from './support/real-cluster.ts';
 
 const real = useRealCluster();
 
@@ -59,7 +59,7 @@ describe('reading', () => {
     const records = lending((lend) =>
       cluster.read(lend(topic(name)), lend({ until: 'end', partitions: lend([0]), from: lend({ 0: 1 }) } as const)),
     );
-    expect(await collect(records)).toMatchObject([{ offset: 1 }]);
+    expect(await Array.fromAsync(records)).toMatchObject([{ offset: 1 }]);
   });
 
   it('keeps the start time of a group loop', async () => {

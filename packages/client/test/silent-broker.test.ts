@@ -6,7 +6,7 @@ import { ClusterLink } from '../src/cluster/cluster-link.ts';
 import { type ClientPorts, type Cluster, type ConnectOptions, createCluster } from '../src/index.ts';
 import { readOptions } from '../src/support/options/check-options.ts';
 import { FakeCluster, topicId } from './support/fake-cluster.ts';
-import { collect, forever } from './support/real-cluster.ts';
+import { forever } from './support/real-cluster.ts';
 
 /** Three brokers in virtual time. The victim is the only bootstrap address, and leads until it is fenced or demoted. */
 async function start(options: ConnectOptions = {}) {
@@ -277,7 +277,7 @@ it('does not send the first admin read to an unconfirmed broker', async () => {
 it.for([
   [
     'the latest records of orders may be missing',
-    (cluster: Cluster) => collect(cluster.read('orders', { until: 'end' })),
+    (cluster: Cluster) => Array.fromAsync(cluster.read('orders', { until: 'end' })),
   ],
   [
     'the topic orders may no longer exist',

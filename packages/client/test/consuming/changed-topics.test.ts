@@ -2,14 +2,7 @@ import { apis, batchBytes, encodeRecordBatch, stampBatch } from '@streambus/kafk
 import { expect, it } from 'vitest';
 import { nullable, text, topic } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
-import {
-  collect,
-  collectWarnings,
-  createSkippingClock,
-  numbered,
-  unique,
-  useRealCluster,
-} from '../support/real-cluster.ts';
+import { collectWarnings, createSkippingClock, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 const pricesOf = (name: string) => topic(name, { key: text, value: nullable(text) });
@@ -26,7 +19,9 @@ it.each(['table', 'read'] as const)('%s finishes if the log is truncated before 
     return { ...response, topics };
   });
   const cluster = real.connect({}, { dial: broker.dial });
-  const found = await (method === 'table' ? cluster.table(name) : collect(cluster.read(name, { until: 'end' })));
+  const found = await (method === 'table'
+    ? cluster.table(name)
+    : Array.fromAsync(cluster.read(name, { until: 'end' })));
   expect([...found]).toHaveLength(1);
 });
 

@@ -4,7 +4,6 @@ import { expect, it } from 'vitest';
 import { nodePorts } from '../../src/connection/node-ports.ts';
 import { type ClientPorts, CloseError, type ConsumerHandle } from '../../src/index.ts';
 import {
-  collect,
   collectWarnings,
   createSkippingClock,
   forever,
@@ -271,7 +270,7 @@ it('keeps tables current for a transaction, which can also open tables and reads
     started.resolve();
     await proceed.promise;
     await cluster.send(name, { key: 'coffee', value: '3' });
-    const records = await collect(cluster.read(name, { until: 'end' }));
+    const records = await Array.fromAsync(cluster.read(name, { until: 'end' }));
     await changed.promise;
     return [records.length, table.size, (await cluster.table(name)).size];
   });

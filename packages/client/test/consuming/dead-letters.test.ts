@@ -15,7 +15,7 @@ import {
   topic,
 } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
-import { collect, collectWarnings, isExternal, unique, useRealCluster } from '../support/real-cluster.ts';
+import { collectWarnings, isExternal, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 
@@ -34,20 +34,20 @@ async function fail(records: readonly OutgoingRecord[], config = {}, deadConfig 
   return { cluster, source, dead, group };
 }
 
-const all = (cluster: Cluster, name: string) => collect(cluster.read(name, { until: 'end' }));
+const all = (cluster: Cluster, name: string) => Array.fromAsync(cluster.read(name, { until: 'end' }));
 async function first(cluster: Cluster, name: string) {
   const [record] = await all(cluster, name);
   assert(record, `${name} is empty`);
   return record;
 }
 const keys = async (cluster: Cluster, dead: string, filter?: DeadLetterFilter) =>
-  (await collect(listDeadLetters(cluster, dead, filter))).map(({ record }) => String(record.key)).sort();
+  (await Array.fromAsync(listDeadLetters(cluster, dead, filter))).map(({ record }) => String(record.key)).sort();
 const orders = ['ann', 'bob', 'cyd'].map((key, index) => ({ key, value: JSON.stringify({ total: index }) }));
 
 it('lists dead letters with their origin, and decodes them for the filter', async () => {
   const { cluster, source, dead, group } = await fail(orders.map((order) => ({ ...order, partition: 2 })));
   const typed = topic(dead, { value: json<{ total: number }>() });
-  const letters = await collect(
+  const letters = await Array.fromAsync(
     listDeadLetters(cluster, typed, { filter: async ({ record }) => record.value.total === 1 }),
   );
   expect(letters).toMatchObject([
@@ -138,7 +138,7 @@ it('describes whatever was thrown, and drops the cause before the value', async 
   const options = { group: unique('g'), deadLetterTopic: dead, maxAttempts: 1, onError() {} };
   cluster.run(source, options, ({ offset }) => Promise.reject(thrown[offset]));
   await expect.poll(() => real.values(dead)).toHaveLength(thrown.length);
-  const letters = await collect(listDeadLetters(cluster, dead));
+  const letters = await Array.fromAsync(listDeadLetters(cluster, dead));
   expect(letters.map(({ message, cause }) => [message, cause])).toEqual([
     ['Error [ECONNREFUSED]: refused', 'AggregateError\nCaused by: Error [ECONNREFUSED]: refused'],
     ['{ status: 503, request: [Object] }', '{ status: 503, request: [Object] }'],

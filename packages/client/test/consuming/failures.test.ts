@@ -3,7 +3,6 @@ import { inspect } from 'node:util';
 import { expect, it } from 'vitest';
 import { type Codec, json, NonRetryableError, type ReceivedRecord, RetryAfter, text, topic } from '../../src/index.ts';
 import {
-  collect,
   collectWarnings,
   createSkippingClock,
   forever,
@@ -87,7 +86,7 @@ it.each(methods)('%s leaves out the value of a dead letter that is too large', a
   const group = unique('g');
   start(method, name, { group, deadLetterTopic: dead, onError }, () => Promise.reject(new NonRetryableError('no')));
   await expect.poll(() => real.values(dead)).toEqual(['null', 'null', compressible]);
-  const letters = await collect(cluster.read(dead, { until: 'end' }));
+  const letters = await Array.fromAsync(cluster.read(dead, { until: 'end' }));
   const described = letters.map((letter) =>
     ['offset', 'omitted', 'delivery.count'].map((field) => letter.header(`__dlq.errors.${field}`)),
   );
@@ -227,7 +226,7 @@ it('delivers records that can be spread, logged and serialized', async () => {
   await cluster.send(name, { key: 'customer-8', value: 'no JSON' });
   const warnings = collectWarnings();
   const orders = topic(name, { key: text, value: json() });
-  const [order, invalid] = await collect(cluster.read(orders, { until: 'end', group: undefined }));
+  const [order, invalid] = await Array.fromAsync(cluster.read(orders, { until: 'end', group: undefined }));
   if (order === undefined) throw new Error('the order is missing');
   expect(JSON.parse(JSON.stringify(order))).toMatchObject({ topic: name, key: 'customer-7', value: { item: 'tea' } });
   expect(inspect(order)).toContain("item: 'tea'");
@@ -238,7 +237,7 @@ it('delivers records that can be spread, logged and serialized', async () => {
   expect(warnings).toEqual([]);
   await cluster.send(copies, { ...order, value: 'packed' });
   await expect.poll(() => warnings).toEqual([expect.stringContaining('add partition: undefined')]);
-  const [copy] = await collect(cluster.read(copies, { until: 'end' }));
+  const [copy] = await Array.fromAsync(cluster.read(copies, { until: 'end' }));
   expect([String(copy?.key), copy?.header('trace'), copy?.headers['tag']]).toEqual([
     'customer-7',
     'abc',
@@ -298,7 +297,7 @@ it('bisects a batch and writes its dead letter without the changes of its handle
   });
   await expect.poll(() => real.values(dead)).toEqual(['["poison"]']);
   expect(shipped).toEqual(['coffee']);
-  expect((await collect(cluster.read(dead, { until: 'end' })))[0]?.header('from')).toBe('ann');
+  expect((await Array.fromAsync(cluster.read(dead, { until: 'end' })))[0]?.header('from')).toBe('ann');
 });
 
 it('work warns if it consumes its own dead letters', async () => {

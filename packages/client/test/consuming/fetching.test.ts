@@ -2,7 +2,7 @@ import { apis, errorCodes } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import { ClientError, type ClientPorts } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
-import { collect, collectWarnings, unique, useRealCluster } from '../support/real-cluster.ts';
+import { collectWarnings, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 
@@ -55,7 +55,7 @@ it('removes the partition of a recreated topic from its fetch session', async ()
   consumer.pause();
   await cluster.admin.deleteTopic(old);
   await cluster.admin.createTopic(old);
-  await collect(cluster.read(old, { until: 'end' }));
+  await Array.fromAsync(cluster.read(old, { until: 'end' }));
   consumer.resume([{ topic: kept }]);
   for (const value of ['coffee', 'tea']) {
     await cluster.send(kept, { value });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { json, nullable, type ReceivedRecord, text, topic } from '../../src/index.ts';
-import { collect, collectWarnings, unique, useRealCluster } from '../support/real-cluster.ts';
+import { collectWarnings, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 
@@ -18,7 +18,7 @@ async function createOrders() {
 it('cannot be spread, cloned or forwarded, and is serialized only with a warning', async () => {
   const [orders, copies, cluster] = [await createOrders(), await real.topic(), real.connect()];
   const warnings = collectWarnings();
-  const records = await collect(cluster.read(orders, { until: 'end' }));
+  const records = await Array.fromAsync(cluster.read(orders, { until: 'end' }));
   const invalid = records[1] as ReceivedRecord<string, number>;
   for (const copy of [(record: object) => ({ ...record }), structuredClone, Object.entries])
     expect(() => copy(invalid)).toThrow('is not valid');
@@ -62,6 +62,6 @@ it('warns that the JSON null is not a tombstone, and refuses it with strict', as
   expect(warnings).toEqual([]);
   for (const value of [json(), json(z.nullable(z.number()))]) await cluster.send(topic(name, { value }), record);
   expect(warnings).toEqual([expect.stringContaining('not a tombstone')]);
-  const written = await collect(cluster.read(name, { until: 'end' }));
+  const written = await Array.fromAsync(cluster.read(name, { until: 'end' }));
   expect(written.map(({ value }) => value?.toString())).toEqual(['null', undefined, 'null', 'null']);
 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type Codec, text, topic } from '../../src/index.ts';
-import { numbered, unique, useRealCluster } from '../support/real-cluster.ts';
+import { unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 
@@ -19,12 +19,6 @@ async function* generate(count: number): AsyncGenerator<{ offset: number }> {
   for (let offset = 0; offset < count; offset++) yield { offset };
 }
 
-async function filled(count: number) {
-  const [name, cluster] = [await real.topic(), real.connect()];
-  await cluster.sendAll(name, numbered(count));
-  return { name, cluster };
-}
-
 const asyncText: Codec<string> = { ...text, decode: async (bytes, context) => text.decode(bytes, context) };
 
 it.each([
@@ -33,7 +27,7 @@ it.each([
   ['next next return next return', asyncText],
   ['return next', text],
 ])('resolves the overlapping calls "%s" like a generator', async (calls, value) => {
-  const { name, cluster } = await filled(3);
+  const { name, cluster } = await real.filled(3);
   const call = (iterator: Required<AsyncIterator<{ offset: number }>>) =>
     outcomes(calls.split(' ').map((method) => iterator[method as 'next' | 'return']()));
   const records = cluster.read(topic(name, { value }), { until: 'end' });
@@ -49,7 +43,7 @@ it('rejects one of several overlapping calls, and ends the others', async () => 
 });
 
 it('commits all but the last record of overlapping calls in a group', async () => {
-  const [{ name, cluster }, group] = [await filled(4), unique('g')];
+  const [{ name, cluster }, group] = [await real.filled(4), unique('g')];
   const iterator = open(cluster.read(topic(name, { value: asyncText }), { group }));
   expect(await outcomes([iterator.next(), iterator.next(), iterator.next()])).toEqual(['0: 0', '1: 1', '2: 2']);
   await iterator.return();
@@ -59,7 +53,7 @@ it('commits all but the last record of overlapping calls in a group', async () =
 it.each([{}, { group: unique('g') }])(
   'ends the calls that wait for new records at return, with %j',
   async (options) => {
-    const { name, cluster } = await filled(1);
+    const { name, cluster } = await real.filled(1);
     const iterator = open(cluster.read(name, options));
     await iterator.next();
     const calls = [iterator.next(), iterator.next(), iterator.return(), iterator.return(), iterator.next()];
@@ -68,7 +62,7 @@ it.each([{}, { group: unique('g') }])(
 );
 
 it('leaves a record that is being decoded at return to the next member', async () => {
-  const [{ name, cluster }, group] = [await filled(1), unique('g')];
+  const [{ name, cluster }, group] = [await real.filled(1), unique('g')];
   const [began, decoded] = [Promise.withResolvers<void>(), Promise.withResolvers<string>()];
   const decode = (): Promise<string> => {
     began.resolve();
@@ -84,7 +78,7 @@ it('leaves a record that is being decoded at return to the next member', async (
 });
 
 it('waits in close if the first record is accessed after the loop has ended', async () => {
-  const { name, cluster } = await filled(1);
+  const { name, cluster } = await real.filled(1);
   const iterator = open(cluster.read(name, { group: unique('g') }));
   const first = await iterator.next();
   await iterator.return();

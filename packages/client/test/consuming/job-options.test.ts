@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Job } from '../../src/index.ts';
-import { collect, collectWarnings, enableUpgradeNotices, unique, useRealCluster } from '../support/real-cluster.ts';
+import { collectWarnings, enableUpgradeNotices, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 const hourMs = 3_600_000;
@@ -44,7 +44,7 @@ it("takes attempts and backoff from add, else from the producer's queue, else fr
   queue.work({ onError: (_, job) => limits.push(job.maxAttempts) }, fail);
   await expect.poll(() => queue.counts()).toMatchObject({ delayed: 3 });
   expect(limits).toEqual([2, 3, 4]);
-  const jobs = await collect(queue.jobs('delayed'));
+  const jobs = await Array.fromAsync(queue.jobs('delayed'));
   expect(jobs.map(({ runAt, addedAt }) => Math.round((Number(runAt) - Number(addedAt)) / hourMs))).toEqual([2, 3, 4]);
 });
 
@@ -65,7 +65,7 @@ it.each([
   const limits: number[] = [];
   queue.work({ onError: (_, job) => limits.push(job.maxAttempts) }, fail);
   await expect.poll(() => queue.counts()).toMatchObject({ delayed: 3 });
-  const jobs = await collect(queue.jobs('delayed'));
+  const jobs = await Array.fromAsync(queue.jobs('delayed'));
   const hours = jobs.map(({ runAt, addedAt }) => Math.round((Number(runAt) - Number(addedAt)) / hourMs));
   expect([limits, hours]).toEqual(Array(2).fill([2, scopes.count, scopes.count]));
   expect(warnings).toEqual(scopes.isWarned ? [expect.stringContaining('retryScope')] : []);
@@ -103,7 +103,7 @@ it('spreads backoffs by their jitter', async () => {
   await Promise.all(Array.from({ length: 100 }, () => queue.add(0)));
   cluster.queue(name).work({ onError() {} }, fail);
   await expect.poll(() => queue.counts()).toMatchObject({ delayed: 100 });
-  const jobs = await collect(queue.jobs('delayed'));
+  const jobs = await Array.fromAsync(queue.jobs('delayed'));
   const hours = jobs.map(({ runAt, addedAt }) => Math.floor((Number(runAt) - Number(addedAt)) / hourMs));
   expect(hours.filter((each) => each < 750 || each > 1000)).toEqual([]);
   expect(Math.max(...hours) - Math.min(...hours)).toBeGreaterThan(125);
@@ -149,7 +149,7 @@ it('withdraws an aborted job, and keeps the order of the others', async () => {
     await expect(aborted).rejects.toMatchObject(withdrawn);
     await Promise.all([first, second]);
   }
-  expect((await collect(queue.jobs('waiting'))).map(({ data }) => data)).toEqual(['first', 'first']);
+  expect((await Array.fromAsync(queue.jobs('waiting'))).map(({ data }) => data)).toEqual(['first', 'first']);
 });
 
 it("refuses BullMQ's order of arguments, and names the right one", async () => {

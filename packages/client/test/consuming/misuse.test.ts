@@ -2,18 +2,12 @@ import { apis, errorCodes } from '@streambus/kafka';
 import { expect, it } from 'vitest';
 import type { MissingPart } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
-import { collect, collectWarnings, numbered, unique, useRealCluster } from '../support/real-cluster.ts';
+import { collectWarnings, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 
-async function filled(count: number) {
-  const [name, cluster] = [await real.topic(), real.connect()];
-  await cluster.sendAll(name, numbered(count));
-  return { name, cluster };
-}
-
 it('ends an idle reader when sendAll fails', async () => {
-  const [{ name }, target, group] = [await filled(1), await real.topic(), unique('g')];
+  const [{ name }, target, group] = [await real.filled(1), await real.topic(), unique('g')];
   const errorCode = errorCodes.TOPIC_AUTHORIZATION_FAILED;
   const { dial } = new Interceptor().on(apis.produce, (response) => ({
     ...response,
@@ -28,7 +22,7 @@ it('ends an idle reader when sendAll fails', async () => {
 });
 
 it('treats a revoked proxy that a handler throws as a failure', async () => {
-  const [{ name, cluster }, deadLetterTopic] = [await filled(2), await real.topic()];
+  const [{ name, cluster }, deadLetterTopic] = [await real.filled(2), await real.topic()];
   const { proxy, revoke } = Proxy.revocable({}, {});
   revoke();
   cluster.run(name, { group: unique('g'), deadLetterTopic, maxAttempts: 1, onError: () => {} }, () => {
@@ -45,17 +39,17 @@ it('warns that until does not end a group loop', async () => {
 });
 
 it('reports a start offset beyond the end of a bounded read', async () => {
-  const { name, cluster } = await filled(2);
+  const { name, cluster } = await real.filled(2);
   const options = { until: 'end', from: { 0: 99 } } as const;
-  await expect(collect(cluster.read(name, options))).rejects.toThrow('offset 99 is beyond the end');
+  await expect(Array.fromAsync(cluster.read(name, options))).rejects.toThrow('offset 99 is beyond the end');
   const missing: MissingPart[] = [];
-  await collect(cluster.read(name, { ...options, onMissing: (part) => void missing.push(part) }));
+  await Array.fromAsync(cluster.read(name, { ...options, onMissing: (part) => void missing.push(part) }));
   expect(missing).toMatchObject([{ from: 2, to: 99 }]);
-  expect(await collect(cluster.read(name, { until: 'end', from: { 0: 2 } }))).toEqual([]);
+  expect(await Array.fromAsync(cluster.read(name, { until: 'end', from: { 0: 2 } }))).toEqual([]);
 });
 
 it('warns of a start offset for a partition that does not exist', async () => {
-  const [{ name, cluster }, warnings] = [await filled(1), collectWarnings()];
-  await collect(cluster.read(name, { until: 'end', from: { 5: 1 } }));
+  const [{ name, cluster }, warnings] = [await real.filled(1), collectWarnings()];
+  await Array.fromAsync(cluster.read(name, { until: 'end', from: { 5: 1 } }));
   expect(warnings).toEqual([expect.stringContaining('partition 5')]);
 });

@@ -10,7 +10,7 @@ import {
   RetryAfter,
   type StandardSchema,
 } from '../../src/index.ts';
-import { collect, forever, unique, useRealCluster } from '../support/real-cluster.ts';
+import { forever, unique, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 const hourMs = 3_600_000;
@@ -81,7 +81,7 @@ it('keeps a job that has used up its attempts, with its error, until it is retri
     if (!isRepaired) throw data === 'down' ? new RangeError('é'.repeat(10_000)) : new NonRetryableError('no address');
   });
   await settled(queue, { failed: 3 });
-  const failed = await collect(queue.failed());
+  const failed = await Array.fromAsync(queue.failed());
   expect(failed).toMatchObject([
     { failedAttempts: 12, error: { name: 'RangeError', message: expect.stringMatching(/^é+$/) } },
     { failedAttempts: 1 },
@@ -134,7 +134,7 @@ it('fails the jobs of other producers that do not fit the schema, without callin
   await cluster.sendAll(queue.name, [{ value: '"x"' }, { value: '{' }, { value: '"7"' }]);
   await settled(queue, { failed: 2 });
   expect(ran).toEqual([7]);
-  expect(await collect(queue.failed())).toMatchObject([
+  expect(await Array.fromAsync(queue.failed())).toMatchObject([
     { data: 'x', error: { message: expect.stringContaining('not digits') } },
     { data: '{', failedAttempts: 1 },
   ]);
@@ -231,7 +231,9 @@ it('adds jobs on a schedule that several processes store at once', async () => {
     { name: 'nightly', ...nightly },
     { name: 'tick', everyMs: 1000 },
   ]);
-  await expect.poll(async () => (await collect(queue.jobs('waiting'))).map((job) => job.schedule)).toContain('tick');
+  await expect
+    .poll(async () => (await Array.fromAsync(queue.jobs('waiting'))).map((job) => job.schedule))
+    .toContain('tick');
   const tick = Promise.withResolvers<Job>();
   queue.work((job) => job.schedule === 'tick' && tick.resolve(job));
   expect((await tick.promise).data).toBeUndefined();
@@ -249,7 +251,9 @@ it('sends the jobs that were added before close, in their order', async () => {
   };
   for (const data of [1, 2, 3]) void cluster.queue(name, { schema: slowFirst }).add(data);
   await cluster.close();
-  expect((await collect(real.connect().queue(name).jobs('waiting'))).map(({ data }) => data)).toEqual([1, 2, 3]);
+  expect((await Array.fromAsync(real.connect().queue(name).jobs('waiting'))).map(({ data }) => data)).toEqual([
+    1, 2, 3,
+  ]);
 });
 
 it.each(['this', 'another'])(

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { CloseError, type ConnectOptions, json, NonRetryableError, topic } from '../../src/index.ts';
 import {
-  collect,
   collectWarnings,
   enableUpgradeNotices,
   forever,
@@ -23,9 +22,11 @@ async function filled(): Promise<string> {
 it('reports a read that a signal ends before its end', async () => {
   const [warnings, name, signal] = [collectWarnings(), await filled(), AbortSignal.abort()];
   const strict = real.connect({ strict: true });
-  expect(await collect(strict.read(name, { signal }))).toEqual([]);
-  await expect(collect(strict.read(name, { until: 'end', signal }))).rejects.toMatchObject({ code: 'CLIENT_ABORTED' });
-  expect(await collect(real.connect().read(name, { until: 'end', signal }))).toEqual([]);
+  expect(await Array.fromAsync(strict.read(name, { signal }))).toEqual([]);
+  await expect(Array.fromAsync(strict.read(name, { until: 'end', signal }))).rejects.toMatchObject({
+    code: 'CLIENT_ABORTED',
+  });
+  expect(await Array.fromAsync(real.connect().read(name, { until: 'end', signal }))).toEqual([]);
   expect(warnings).toEqual([expect.stringContaining('before its end')]);
 });
 

@@ -3,7 +3,7 @@ import { silentLogger } from '@streambus/runtime';
 import { expect, it } from 'vitest';
 import { json, nullable, text, topic } from '../../src/index.ts';
 import { Interceptor } from '../support/intercept.ts';
-import { collect, collectWarnings, createSkippingClock, forever, useRealCluster } from '../support/real-cluster.ts';
+import { collectWarnings, createSkippingClock, forever, useRealCluster } from '../support/real-cluster.ts';
 
 const real = useRealCluster();
 const compact = { 'cleanup.policy': 'compact' };
@@ -119,7 +119,7 @@ it('warns of a tombstone that leaves a value in another partition, and delete re
   await cluster.send(name, { key, value: '2', partition: 2 });
   await table.delete({ shop: 1 });
   expect(table.size).toBe(0);
-  const records = await collect(cluster.read(name, { until: 'end' }));
+  const records = await Array.fromAsync(cluster.read(name, { until: 'end' }));
   const last = new Map(records.map((record) => [record.partition, [String(record.key), record.value]]));
   expect([...last.values()]).toEqual([0, 1, 2].map(() => [key, null]));
   await expect(table.delete(undefined as never)).rejects.toThrow('the key of delete');

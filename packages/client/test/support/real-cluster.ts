@@ -23,6 +23,8 @@ export interface RealCluster {
   committed(group: string, topic: string): Promise<Record<number, number>>;
   /** The values of a topic's committed records. */
   values(topic: string): Promise<string[]>;
+  /** A new topic with numbered records, and the connection that sent them. */
+  filled(count: number): Promise<{ name: string; cluster: Cluster }>;
 }
 
 /** Provides a cluster to the tests of the calling file. */
@@ -54,12 +56,17 @@ export function useRealCluster(): RealCluster {
       await shared.admin.createTopic(name, { partitions, config });
       return name;
     },
+    async filled(count) {
+      const [name, cluster] = [await this.topic(), this.connect()];
+      await cluster.sendAll(name, numbered(count));
+      return { name, cluster };
+    },
     async committed(group, topic) {
       const offsets = (await shared.admin.groupOffsets(group)).filter((each) => each.topic === topic);
       return Object.fromEntries(offsets.map(({ partition, offset }) => [partition, offset]));
     },
     async values(topic) {
-      return (await collect(shared.read(topic, { until: 'end' }))).map(({ value }) => String(value));
+      return (await Array.fromAsync(shared.read(topic, { until: 'end' }))).map(({ value }) => String(value));
     },
   };
 }
@@ -122,10 +129,6 @@ export function collectWarnings(): string[] {
 export function enableUpgradeNotices(): void {
   vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', '1');
   onTestFinished(() => void vi.unstubAllEnvs());
-}
-
-export async function collect<Item>(items: AsyncIterable<Item>): Promise<Item[]> {
-  return Array.fromAsync(items);
 }
 
 /** A promise that never settles. */
