@@ -82,10 +82,14 @@ async function startProducer(topic: string): Promise<{ stop(): Promise<readonly 
 
 /** Kills the coordinator of all groups, which is the leader of partitions too; resolves with how it is started again. */
 async function killCoordinator(): Promise<() => Promise<void>> {
-  const { topics } = await admin.fetchTopicMetadata({ topics: ['__consumer_offsets'] });
-  const id = topics[0]?.partitions[0]?.leader ?? 0;
-  await cluster?.kill(id);
-  return async () => cluster?.restart(id);
+  const read = async () => (await admin.fetchTopicMetadata({ topics: ['__consumer_offsets'] })).topics[0];
+  const { leader = 0, replicas = [] } = (await read())?.partitions[0] ?? {};
+  await cluster?.kill(leader);
+  return async () => {
+    await cluster?.restart(leader);
+    // The coordinator must not move back during a later test: Java does not repeat a member's request to leave.
+    await expect.poll(read, waitOptions).toMatchObject({ partitions: [{ leader: replicas[0] }] });
+  };
 }
 
 it.for(clients)(
