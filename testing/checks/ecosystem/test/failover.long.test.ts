@@ -1,35 +1,24 @@
-import { skipMissing } from '@streambus-testing/harness';
 import kafkajs from 'kafkajs';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, it } from 'vitest';
-import { type Client, type ClientCommand, ClientProgram, clients, MissingError } from '../src/index.ts';
+import { type Client, type ClientCommand, ClientProgram, clients } from '../src/index.ts';
+import { ClientRuns } from './support/client-runs.ts';
 import { Story } from './support/story.ts';
 
-const brokerLines: string[] = [];
+const runs = new ClientRuns();
 let cluster: RunningCluster;
 let isLost = false;
-/** How each client fares. */
-const runs = new Map<Client, Promise<void>>();
 
-// All clients go through the loss of one broker together, as three brokers and a failover take longer than they do.
 beforeAll(async () => {
   // Before any test needs the cluster: packages may have to be fetched.
   const commands = await Promise.allSettled(clients.map((client) => client.prepare()));
   cluster = await startCluster({
     // One coordinator for all groups, so that it is lost to each of them.
-    config: { offsetsTopicNumPartitions: 1 },
-    onLine: (id, line) => brokerLines.push(`${id} ${line}`),
+    // It must not move back while clients close: Sarama does not repeat its request to leave.
+    config: { offsetsTopicNumPartitions: 1, autoLeaderRebalanceEnable: false },
+    onLine: (id, line) => runs.brokerLines.push(`${id} ${line}`),
   });
-  const begun = clients.map((client, index) => {
-    const command = commands[index];
-    const { promise, resolve } = Promise.withResolvers<void>();
-    const run =
-      command?.status === 'fulfilled' ? runThrough(client, command.value, resolve) : Promise.reject(command?.reason);
-    run.catch(() => {}).finally(resolve);
-    runs.set(client, run);
-    return promise;
-  });
-  void Promise.all(begun).then(loseCoordinator);
+  void runs.begin(commands, runThrough).then(loseCoordinator);
 }, 900_000);
 
 afterAll(() => cluster?.close());
@@ -53,14 +42,6 @@ async function loseCoordinator(): Promise<void> {
   isLost = true;
 }
 
-it.for(clients)('$name goes on when its coordinator and a leader are killed', async (client, context) => {
-  try {
-    await runs.get(client);
-  } catch (thrown) {
-    if (thrown instanceof MissingError) skipMissing(context, thrown);
-    throw new Error(
-      `${client.name}: ${String(thrown).slice(0, 500)}\nthe brokers' last lines:\n${brokerLines.slice(-30).join('\n')}`,
-      { cause: thrown },
-    );
-  }
-});
+it.for(clients)('$name goes on when its coordinator and a leader are killed', (client, context) =>
+  runs.expectSuccess(client, context),
+);

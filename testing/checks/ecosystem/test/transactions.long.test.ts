@@ -1,37 +1,25 @@
-import { skipMissing } from '@streambus-testing/harness';
 import kafkajs, { type Admin } from 'kafkajs';
 import { type RunningCluster, startCluster } from 'streambus';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { type Client, type ClientCommand, clients, MissingError } from '../src/index.ts';
+import { type Client, type ClientCommand, clients } from '../src/index.ts';
+import { ClientRuns } from './support/client-runs.ts';
 import { TransactionStory } from './support/transaction-story.ts';
 
-const brokerLines: string[] = [];
+const runs = new ClientRuns();
 let cluster: RunningCluster;
 let admin: Admin;
 let isLost = false;
-/** How each client fares. */
-const runs = new Map<Client, Promise<void>>();
 
-// All clients go through the loss of one broker together, as three brokers and a failover take longer than they do.
 beforeAll(async () => {
   const commands = await Promise.allSettled(clients.map((client) => client.prepareTransactions()));
   cluster = await startCluster({
     // One coordinator for all transactions and one for all groups.
     config: { offsetsTopicNumPartitions: 1, transactionStateLogNumPartitions: 1 },
-    onLine: (id, line) => brokerLines.push(`${id} ${line}`),
+    onLine: (id, line) => runs.brokerLines.push(`${id} ${line}`),
   });
   admin = new kafkajs.Kafka({ brokers: cluster.bootstrap.split(',') }).admin();
   await admin.connect();
-  const begun = clients.map((client, index) => {
-    const command = commands[index];
-    const { promise, resolve } = Promise.withResolvers<void>();
-    const run =
-      command?.status === 'fulfilled' ? runThrough(client, command.value, resolve) : Promise.reject(command?.reason);
-    run.catch(() => {}).finally(resolve);
-    runs.set(client, run);
-    return promise;
-  });
-  void Promise.all(begun).then(loseCoordinator);
+  void runs.begin(commands, runThrough).then(loseCoordinator);
 }, 900_000);
 
 afterAll(async () => {
@@ -72,12 +60,5 @@ async function loseCoordinator(): Promise<void> {
 it.for(clients)(
   '$name moves each record once when the coordinator of its transactions is killed',
   { timeout: 300_000 },
-  async (client, context) => {
-    try {
-      await runs.get(client);
-    } catch (thrown) {
-      if (thrown instanceof MissingError) skipMissing(context, thrown);
-      throw new Error(`the brokers' last lines:\n${brokerLines.slice(-30).join('\n')}`, { cause: thrown });
-    }
-  },
+  (client, context) => runs.expectSuccess(client, context),
 );

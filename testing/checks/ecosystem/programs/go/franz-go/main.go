@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/sasl"
 	"github.com/twmb/franz-go/pkg/sasl/oauth"
@@ -115,7 +116,8 @@ func (c *client) Consume(count int) ([]string, error) {
 	var records []string
 	for len(records) < count {
 		fetches := c.consumer.PollRecords(background, count-len(records))
-		if err := fetches.Err(); err != nil {
+		// A new coordinator does not know a member whose first join was unfinished. The client joins again.
+		if err := fetches.Err(); err != nil && !errors.Is(err, kerr.UnknownMemberID) {
 			return nil, err
 		}
 		fetches.EachRecord(func(record *kgo.Record) {
