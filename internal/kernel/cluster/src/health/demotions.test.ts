@@ -168,6 +168,17 @@ it('keeps a broker demoted whose links are still slow after it was fenced', asyn
   expect(await run(15_000, fault)).toEqual(['2 demoted network']);
 });
 
+it('does not blame a broker whose last report has the silence of one that has restarted since', async () => {
+  const { run, store } = await startCluster();
+  const silent = slowLinks([3], () => never);
+  await run(3000, silent);
+  await store.fenceBroker({ brokerId: 3, incarnation: 'a' });
+  const endpoints = store.state.brokers.get(3)?.endpoints ?? [];
+  await store.registerBroker({ brokerId: 3, incarnation: 'b', endpoints, supportedFeatures });
+  await store.unfenceBroker({ brokerId: 3, incarnation: 'b' });
+  expect(new Set(await run(3000))).toEqual(new Set(['3 normal']));
+});
+
 it('does not blame the other end of a link to a demoted broker', async () => {
   const { run } = await startCluster();
   expect(

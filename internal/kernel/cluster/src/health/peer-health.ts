@@ -81,7 +81,9 @@ export class PeerHealth {
   /** The broker that slows the cluster down, whether or not it is demoted. */
   suspect(): Suspect | undefined {
     const cluster = this.read();
-    return [...cluster.reports.values()].some(hasDelay) ? findSuspect(cluster) : undefined;
+    const found = [...cluster.reports.values()].some(hasDelay) ? findSuspect(cluster) : undefined;
+    // Just after a broker is back, the last report of another can still show its absence, like a cut link.
+    return found?.peerId === undefined || this.hasMeasured(found.peerId) ? found : undefined;
   }
 
   delays(): readonly PeerDelay[] {
