@@ -1,4 +1,9 @@
-import { createMetadataStateMachine, type MetadataStateMachine } from '@streambus/metadata';
+import {
+  createMetadataStateMachine,
+  type MetadataStateMachine,
+  metadataFeature,
+  supportedFeatures,
+} from '@streambus/metadata';
 import { createManualClock, type ManualClock } from '@streambus/runtime/testing';
 import type { TransportListener } from '@streambus/transport';
 import { describe, expect, it } from 'vitest';
@@ -18,7 +23,7 @@ function createBench(): Bench {
   for (const brokerId of [1, 2, 3]) {
     const incarnation = `first-${brokerId}`;
     const endpoints = [{ listener: 'kafka', host: 'h', port: brokerId }];
-    machine.apply({ kind: 'registerBroker', brokerId, incarnation, endpoints });
+    machine.apply({ kind: 'registerBroker', brokerId, incarnation, endpoints, supportedFeatures });
     machine.apply({ kind: 'unfenceBroker', brokerId, incarnation });
   }
   const clock = createManualClock();
@@ -32,6 +37,7 @@ function createBench(): Bench {
       subscribe: (listener) => machine.onDelta(listener),
     },
     transport: {
+      nodeId: 1,
       subscribe(listener) {
         peers = listener;
         return () => {};
@@ -105,6 +111,20 @@ describe('pending elections', () => {
     await clock.advance(1);
     expect(asked.answered).toBe(true);
     expect(await ask()).toEqual({ answered: true });
+  });
+
+  it.each([
+    [1, 2, 'silent', true],
+    [2, 1, 'silent', true],
+    [2, 3, 'silent', false],
+    [1, 2, 'reset', false],
+  ] as const)('with %i demoted for its link to %i, and 2 %s: settled %s', async (brokerId, peerId, why, answered) => {
+    const { peers, machine, ask } = createBench();
+    const demotion = { stage: 'demoted', symptom: 'link', peerId, sinceMs: 0 } as const;
+    machine.apply({ kind: 'setFeatureLevel', name: metadataFeature, level: 17 });
+    machine.apply({ kind: 'updateBroker', brokerId, incarnation: `first-${brokerId}`, demotion });
+    peers.onPeerDown?.(2, why);
+    expect(await ask()).toEqual({ answered });
   });
 
   it('do not exist after a broker was drained', async () => {

@@ -14,7 +14,7 @@ const noticedWithinMs = 5;
 export interface PendingElectionsDependencies {
   readonly store: Pick<MetadataStore, 'state' | 'subscribe'>;
   /** Undefined for a single broker. */
-  readonly transport: Pick<Transport, 'subscribe'> | undefined;
+  readonly transport: Pick<Transport, 'nodeId' | 'subscribe'> | undefined;
   readonly clock: Clock;
 }
 
@@ -41,7 +41,12 @@ export class PendingElections {
       transport === undefined
         ? []
         : [
-            transport.subscribe({ onPeerDown: (id) => this.#lost(id), onPeerUp: ({ id }) => this.#settle(id) }),
+            transport.subscribe({
+              onPeerDown: (id, reason) => {
+                if (reason !== 'silent' || !isKnownBadLink(store.state, [transport.nodeId, id])) this.#lost(id);
+              },
+              onPeerUp: ({ id }) => this.#settle(id),
+            }),
             store.subscribe((delta, state) => {
               for (const id of delta.brokersChanged) if (!isActive(state, id)) this.#settle(id);
             }),
@@ -83,6 +88,11 @@ export class PendingElections {
     loss?.timer.cancel();
     loss?.over.resolve();
   }
+}
+
+/** A cut link times out after the demotion has moved the leaders. Both ends still run, so no election follows. */
+function isKnownBadLink({ brokers }: MetadataState, ends: readonly number[]): boolean {
+  return ends.some((id) => ends.includes(brokers.get(id)?.demotion?.peerId ?? -1));
 }
 
 function isActive({ brokers }: MetadataState, id: number): boolean {
