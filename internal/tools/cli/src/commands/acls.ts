@@ -27,7 +27,8 @@ import {
   resourceOperations,
 } from '../client/access-rules.ts';
 import { noteOnRules } from '../client/authentication-methods.ts';
-import { addConnectionOptions, type ConnectionOptions, readConnection } from '../client/connection.ts';
+import { addCommonOptions } from '../client/common-options.ts';
+import { type ConnectionOptions, readConnection } from '../client/connection.ts';
 import { failAs } from '../client/refusals.ts';
 import { createTransport } from '../client/transport.ts';
 import { textsOption } from '../options/options.ts';
@@ -245,9 +246,8 @@ function addRuleOptions(command: Command): void {
     .option('--subject <SUBJECT>', 'for a subject of the schema registry', textsOption)
     .option('--registry', 'for the schema registry itself')
     .option('--prefixed', 'the names of the resources are prefixes')
-    .option('--host <ADDRESS>', 'for clients with this IP address (default: all); may be repeated', textsOption)
-    .option('--json', 'print JSON');
-  addConnectionOptions(command);
+    .option('--host <ADDRESS>', 'for clients with this IP address (default: all); may be repeated', textsOption);
+  addCommonOptions(command);
 }
 
 function operationsOption(text: string, earlier: readonly Operation[] = []): readonly Operation[] {

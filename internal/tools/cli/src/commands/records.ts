@@ -3,7 +3,7 @@ import { countedPartitions } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
-import { parseJson } from '../base/parse-json.ts';
+import { isCount, parseJson } from '../base/parse-json.ts';
 import { addConnectionOptions, type ConnectionOptions, readConnection } from '../client/connection.ts';
 import { listedPartitions } from '../client/leader-elections.ts';
 import { applyDeletion, type PlannedDeletion, planDeletion } from '../client/records/deletion.ts';
@@ -167,15 +167,11 @@ async function readDeletionFile(
   const offsets = new Map<string, number>();
   for (const each of partitions) {
     const { topic, partition, offset } = (each ?? {}) as Readonly<Record<string, unknown>>;
-    const isValid = typeof topic === 'string' && isInteger(partition, 0) && isInteger(offset, toEnd);
+    const isValid = typeof topic === 'string' && isCount(partition) && (offset === toEnd || isCount(offset));
     if (!isValid) throw refuse(`has the partition ${JSON.stringify(each)}`);
     const name = partitionName({ topic, partition });
     if (offsets.has(name)) throw refuse(`has ${name} twice`);
     offsets.set(name, offset === toEnd ? Number.POSITIVE_INFINITY : offset);
   }
   return { kind: 'listed', offsets, source: path };
-}
-
-function isInteger(value: unknown, least: number): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= least;
 }

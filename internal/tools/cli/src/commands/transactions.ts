@@ -4,7 +4,8 @@ import type { Command } from 'commander';
 import type { CliContext } from '../base/context.ts';
 import { CliError } from '../base/errors.ts';
 import { abortHanging, fenceProducer } from '../client/abort-transaction.ts';
-import { addConnectionOptions, type ConnectionOptions, readConnection } from '../client/connection.ts';
+import { addCommonOptions, type CommonOptions } from '../client/common-options.ts';
+import { readConnection } from '../client/connection.ts';
 import type { ClusterBrokers } from '../client/open-producers.ts';
 import {
   type FoundTransaction,
@@ -17,7 +18,7 @@ import { createTransport } from '../client/transport.ts';
 import { countOption } from '../options/options.ts';
 import { confirm } from '../output/confirm.ts';
 import { formatDuration } from '../output/duration.ts';
-import { printResult, type ResultOptions } from '../output/result.ts';
+import { printResult } from '../output/result.ts';
 import { formatTable } from '../output/table.ts';
 import { withoutDoubt, withoutDoubtful } from './transactions/hanging.ts';
 
@@ -32,7 +33,7 @@ Examples:
   streambus transactions abort payments-1         fences its producer
   streambus transactions abort --producer 4711    one that hangs`;
 
-interface TransactionOptions extends ResultOptions, ConnectionOptions {
+interface TransactionOptions extends CommonOptions {
   readonly producer?: number;
   readonly yes?: true;
 }
@@ -46,8 +47,8 @@ export function define(command: Command, context: CliContext): void {
 }
 
 function defineList(command: Command, context: CliContext): void {
-  command.description('list the open transactions of all brokers, the oldest first').option('--json', 'print JSON');
-  addConnectionOptions(command);
+  command.description('list the open transactions of all brokers, the oldest first');
+  addCommonOptions(command);
   command.action(async (options: TransactionOptions) => {
     const cluster = await connect(options, context, 'cannot list transactions');
     const { transactions, failures } = await findTransactions(cluster);
@@ -94,9 +95,8 @@ function formatPartitions(partitions: OpenTransaction['partitions']): string {
 function addTarget(command: Command): void {
   command
     .argument('[ID]', 'transactional id of the producer')
-    .option('--producer <N>', 'producer id, for a transaction that hangs', countOption(0))
-    .option('--json', 'print JSON');
-  addConnectionOptions(command);
+    .option('--producer <N>', 'producer id, for a transaction that hangs', countOption(0));
+  addCommonOptions(command);
 }
 
 function defineDescribe(command: Command, context: CliContext): void {

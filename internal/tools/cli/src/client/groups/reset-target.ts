@@ -2,7 +2,7 @@ import { type OffsetTarget, partitionName, type TopicPartition } from '@streambu
 import { isJsonObject, nameSome, rethrowProgrammingError, toError } from '@streambus/runtime';
 import { InvalidArgumentError } from 'commander';
 import { CliError } from '../../base/errors.ts';
-import { parseJson } from '../../base/parse-json.ts';
+import { isCount, parseJson } from '../../base/parse-json.ts';
 import { splitLine } from '../../records/csv-notation.ts';
 import { readDuration } from '../start-position.ts';
 
@@ -129,8 +129,4 @@ function readCount(cell: string, name: string): number {
   if (Number(exponent) > fraction.length) throw new Error(`has the ${name} ${cell}, whose last digits are missing`);
   if ((/^\d+$/.test(cell) || Number(exponent) === fraction.length) && isCount(Number(cell))) return Number(cell);
   throw new Error(`has ${JSON.stringify(cell)} instead of the ${name}`);
-}
-
-function isCount(value: unknown): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= 0;
 }

@@ -3,11 +3,12 @@ import { apis } from '@streambus/kafka';
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
-import { addConnectionOptions, type ConnectionOptions, readConnection } from '../../client/connection.ts';
+import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
+import { readConnection } from '../../client/connection.ts';
 import { changeSettings, readSettings } from '../../client/dynamic-settings.ts';
 import { type CommandTransport, createTransport } from '../../client/transport.ts';
 import { countOption, listOption } from '../../options/options.ts';
-import { printResult, type ResultOptions } from '../../output/result.ts';
+import { printResult } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
 
 const examples = `
@@ -21,7 +22,7 @@ Examples:
     --metrics org.apache.kafka.producer. --match 'client_id=billing-.*'
   streambus cluster client-metrics billing --delete`;
 
-interface MetricsOptions extends ResultOptions, ConnectionOptions {
+interface MetricsOptions extends CommonOptions {
   readonly metrics?: string;
   readonly interval?: number;
   readonly match?: string;
@@ -46,9 +47,8 @@ export function defineClientMetrics(command: Command, context: CliContext): void
     .option('--metrics <PREFIXES>', "prefixes of metric names, separated by commas; '*' selects all", listOption)
     .option('--interval <MS>', 'push interval; default: 300000', countOption(100, 3_600_000))
     .option('--match <CLIENTS>', 'PROPERTY=PATTERN, separated by commas (default: all clients)', listOption)
-    .option('--delete', 'delete the subscription')
-    .option('--json', 'print JSON');
-  addConnectionOptions(command);
+    .option('--delete', 'delete the subscription');
+  addCommonOptions(command);
   command.addHelpText('after', examples);
   command.action((name: string | undefined, options: MetricsOptions) => run(name, options, context));
 }

@@ -1,12 +1,13 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
-import { addConnectionOptions, type ConnectionOptions, readConnection } from '../../client/connection.ts';
+import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
+import { readConnection } from '../../client/connection.ts';
 import { isUnreachableAndDrained, runningBrokers } from '../../client/describe-brokers.ts';
 import { changeSettings, readSettings } from '../../client/dynamic-settings.ts';
 import { type CommandTransport, createTransport } from '../../client/transport.ts';
 import { brokerIdOption, pairsOption, textsOption } from '../../options/options.ts';
-import { printResult, type ResultOptions } from '../../output/result.ts';
+import { printResult } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
 import { advise } from '../../output/warning.ts';
 
@@ -25,7 +26,7 @@ Examples:
   streambus cluster loggers --unset KafkaApis          the level of root again
   streambus cluster loggers --set root=WARN`;
 
-interface LoggersOptions extends ResultOptions, ConnectionOptions {
+interface LoggersOptions extends CommonOptions {
   readonly set?: readonly (readonly [string, string])[];
   readonly unset?: readonly string[];
   readonly broker?: number;
@@ -43,9 +44,8 @@ export function defineLoggers(command: Command, context: CliContext): void {
     .description('show and change the log levels of running brokers')
     .option('--set <LOGGER=LEVEL>', 'change a level; may be repeated', pairsOption)
     .option('--unset <LOGGER>', 'reset a logger to the level of root; may be repeated', textsOption)
-    .option('--broker <ID>', 'of this broker only; default: of all', brokerIdOption)
-    .option('--json', 'print JSON');
-  addConnectionOptions(command);
+    .option('--broker <ID>', 'of this broker only; default: of all', brokerIdOption);
+  addCommonOptions(command);
   command.addHelpText('after', examples);
   command.action(async (options: LoggersOptions) => {
     const transport = createTransport(await readConnection(options, context), 'cannot reach the loggers');

@@ -11,7 +11,8 @@ import {
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
-import { addConnectionOptions, type ConnectionOptions, readConnection } from '../../client/connection.ts';
+import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
+import { readConnection } from '../../client/connection.ts';
 import { isUnreachableAndDrained } from '../../client/describe-brokers.ts';
 import { isGone } from '../../client/groups/found-groups.ts';
 import { describeFailures } from '../../client/refusals.ts';
@@ -22,8 +23,6 @@ import { formatTable } from '../../output/table.ts';
 import { advise } from '../../output/warning.ts';
 import { warnOfOffsetsBeyondEnd } from './beyond-end.ts';
 
-interface ListOptions extends ResultOptions, ConnectionOptions {}
-
 /** A line of `streambus groups list`. Null: the coordinator or the leaders did not respond. */
 interface SummarizedGroup extends ListedGroup {
   readonly members: number | null;
@@ -33,9 +32,9 @@ interface SummarizedGroup extends ListedGroup {
 }
 
 export function defineList(command: Command, context: CliContext): void {
-  command.description('list groups with their lag, the largest first').option('--json', 'print JSON');
-  addConnectionOptions(command);
-  command.action(async (options: ListOptions) =>
+  command.description('list groups with their lag, the largest first');
+  addCommonOptions(command);
+  command.action(async (options: CommonOptions) =>
     printGroups(createTransport(await readConnection(options, context), 'cannot list groups'), options, context),
   );
 }

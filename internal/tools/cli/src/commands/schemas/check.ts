@@ -3,7 +3,7 @@ import { type ParseOptions, parseSchema, type Schema } from '@streambus/schemas'
 import { type Command, InvalidArgumentError } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
-import { addConnectionOptions } from '../../client/connection.ts';
+import { addCommonOptions } from '../../client/common-options.ts';
 import { RefusedRequest } from '../../client/schemas/registry-client.ts';
 import { type RegistryOptions, withRegistry } from '../../client/schemas/with-registry.ts';
 import { onlyOnce, pairsOption } from '../../options/options.ts';
@@ -63,9 +63,8 @@ export function defineCheck(command: Command, context: CliContext): void {
     .addOption(typeOption())
     .option('--reference <NAME=FILE>', 'an imported schema that is in another place; repeatable', referenceOption)
     .option('--old-reference <NAME=FILE>', 'the same, for the old versions only', referenceOption)
-    .option('--registry <URL>', 'the schema registry (default: that of the brokers)')
-    .option('--json', 'print JSON');
-  addConnectionOptions(command);
+    .option('--registry <URL>', 'the schema registry (default: that of the brokers)');
+  addCommonOptions(command);
   command
     .addHelpText('after', help)
     .action((files: readonly string[], options: CheckOptions) => run(files, options, context));

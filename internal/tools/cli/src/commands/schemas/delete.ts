@@ -2,7 +2,7 @@ import { toError } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
-import { addConnectionOptions } from '../../client/connection.ts';
+import { addCommonOptions } from '../../client/common-options.ts';
 import { subjectPath } from '../../client/schemas/registered-versions.ts';
 import { RefusedRequest, type RegistryClient } from '../../client/schemas/registry-client.ts';
 import { followAlias, type RegistryOptions, withRegistry } from '../../client/schemas/with-registry.ts';
@@ -31,9 +31,8 @@ export function defineDelete(command: Command, context: CliContext): void {
     .option('--schema-version <N>', 'only this version', versionOption)
     .option('--permanent', 'also for consumers: records with these schemas become unreadable')
     .option('--registry <URL>', 'the schema registry (default: that of the brokers)')
-    .option('--yes', 'do not ask for confirmation on a terminal')
-    .option('--json', 'print JSON');
-  addConnectionOptions(command);
+    .option('--yes', 'do not ask for confirmation on a terminal');
+  addCommonOptions(command);
   command
     .addHelpText('after', help)
     .action((subject: string, options: DeleteOptions) => run(subject, options, context));

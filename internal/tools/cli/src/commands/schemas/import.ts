@@ -2,7 +2,8 @@ import { nodeClock } from '@streambus/runtime/node';
 import { type Command, Option } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
-import { addConnectionOptions, type ConnectionOptions, readConnection } from '../../client/connection.ts';
+import { addCommonOptions, type CommonOptions } from '../../client/common-options.ts';
+import { readConnection } from '../../client/connection.ts';
 import {
   compareVersions,
   copyConfig,
@@ -14,7 +15,7 @@ import { listVersions, type RegisteredVersion, readVersions } from '../../client
 import { RegistryClient } from '../../client/schemas/registry-client.ts';
 import { verifyImport } from '../../client/schemas/verify-import.ts';
 import { textsOption } from '../../options/options.ts';
-import { printResult, type ResultOptions } from '../../output/result.ts';
+import { printResult } from '../../output/result.ts';
 import { readCommandConfig } from '../../security/command-config.ts';
 import { readPasswordFile } from '../../security/passwords.ts';
 
@@ -39,7 +40,7 @@ Examples:
 
 const progressIntervalMs = 5000;
 
-interface ImportOptions extends ResultOptions, ConnectionOptions {
+interface ImportOptions extends CommonOptions {
   readonly from: string;
   readonly fromConfig?: string;
   readonly fromUser?: string;
@@ -64,9 +65,8 @@ export function defineImport(command: Command, context: CliContext): void {
       textsOption,
     )
     .option('--reuse-deleted-ids', 'also import ids that other, permanently deleted schemas had here')
-    .option('--dry-run', 'only show what would be imported')
-    .option('--json', 'print JSON');
-  addConnectionOptions(command);
+    .option('--dry-run', 'only show what would be imported');
+  addCommonOptions(command);
   command.addHelpText('after', help).action((options: ImportOptions) => run(options, context));
 }
 

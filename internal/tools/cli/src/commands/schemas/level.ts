@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
-import { addConnectionOptions } from '../../client/connection.ts';
+import { addCommonOptions } from '../../client/common-options.ts';
 import { followAlias, type RegistryOptions, warnIfUnused, withRegistry } from '../../client/schemas/with-registry.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 
@@ -25,9 +25,8 @@ export function defineLevel(command: Command, context: CliContext): void {
     .description('show or change which new schemas are compatible')
     .argument('[SUBJECT]', 'a subject (default: the level of all subjects without one)')
     .addOption(new Option('--set <LEVEL>', 'the new level').choices(levels).argParser(levelOption))
-    .option('--registry <URL>', 'the schema registry (default: that of the brokers)')
-    .option('--json', 'print JSON');
-  addConnectionOptions(command);
+    .option('--registry <URL>', 'the schema registry (default: that of the brokers)');
+  addCommonOptions(command);
   command
     .addHelpText('after', help)
     .action((subject: string | undefined, options: LevelOptions) => run(subject, options, context));

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
-import { addConnectionOptions } from '../../client/connection.ts';
+import { addCommonOptions } from '../../client/common-options.ts';
 import { type RegistryOptions, withRegistry } from '../../client/schemas/with-registry.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 import { formatTable } from '../../output/table.ts';
@@ -22,9 +22,8 @@ export function defineList(command: Command, context: CliContext): void {
   command
     .description('list subjects with their latest versions')
     .argument('[PREFIX]', 'only subjects that begin with this')
-    .option('--registry <URL>', 'the schema registry (default: that of the brokers)')
-    .option('--json', 'print JSON');
-  addConnectionOptions(command);
+    .option('--registry <URL>', 'the schema registry (default: that of the brokers)');
+  addCommonOptions(command);
   command
     .addHelpText('after', help)
     .action((prefix: string | undefined, options: RegistryOptions & ResultOptions) => run(prefix, options, context));

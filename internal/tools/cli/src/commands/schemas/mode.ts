@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
-import { addConnectionOptions } from '../../client/connection.ts';
+import { addCommonOptions } from '../../client/common-options.ts';
 import { type RegistryOptions, warnIfUnused, withRegistry } from '../../client/schemas/with-registry.ts';
 import { printResult, type ResultOptions } from '../../output/result.ts';
 
@@ -28,9 +28,8 @@ export function defineMode(command: Command, context: CliContext): void {
     .argument('[SUBJECT]', 'a subject (default: the mode of all subjects without one)')
     .addOption(new Option('--set <MODE>', 'the new mode').choices(modes))
     .option('--force', 'set the mode import although there are schemas')
-    .option('--registry <URL>', 'the schema registry (default: that of the brokers)')
-    .option('--json', 'print JSON');
-  addConnectionOptions(command);
+    .option('--registry <URL>', 'the schema registry (default: that of the brokers)');
+  addCommonOptions(command);
   command
     .addHelpText('after', help)
     .action((subject: string | undefined, options: ModeOptions) => run(subject, options, context));

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
 import { parseJson } from '../../base/parse-json.ts';
-import { addConnectionOptions } from '../../client/connection.ts';
+import { addCommonOptions } from '../../client/common-options.ts';
 import { subjectPath } from '../../client/schemas/registered-versions.ts';
 import { RefusedRequest, type RegistryClient } from '../../client/schemas/registry-client.ts';
 import { type RegistryOptions, withRegistry } from '../../client/schemas/with-registry.ts';
@@ -40,9 +40,8 @@ export function defineRegister(command: Command, context: CliContext): void {
     .addOption(typeOption())
     .option('--reference <NAME=SUBJECT:VERSION>', 'a registered schema that this one uses; repeatable', pairsOption)
     .addOption(allowOlderOption())
-    .option('--registry <URL>', 'the schema registry (default: that of the brokers)')
-    .option('--json', 'print JSON');
-  addConnectionOptions(command);
+    .option('--registry <URL>', 'the schema registry (default: that of the brokers)');
+  addCommonOptions(command);
   command
     .addHelpText('after', help)
     .action((subject: string, file: string, options: RegisterOptions) => run(subject, file, options, context));

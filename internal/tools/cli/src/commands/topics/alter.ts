@@ -1,7 +1,8 @@
 import type { Command } from 'commander';
 import type { CliContext } from '../../base/context.ts';
 import { CliError } from '../../base/errors.ts';
-import { addConnectionOptions, type ConnectionOptions, readConnection } from '../../client/connection.ts';
+import { addCommonOptions } from '../../client/common-options.ts';
+import { type ConnectionOptions, readConnection } from '../../client/connection.ts';
 import { alterSettings, planSettings, readOwnSettings } from '../../client/setting-plan.ts';
 import { addPartitions } from '../../client/topics/topic-changes.ts';
 import { createTransport } from '../../client/transport.ts';
@@ -42,8 +43,7 @@ export function defineAlter(command: Command, context: CliContext): void {
       countOption(1, 100_000),
     );
   addSettingOptions(command, 'retention.ms=3600000');
-  command.option('--json', 'print JSON');
-  addConnectionOptions(command);
+  addCommonOptions(command);
   command.addHelpText('after', examples);
   command.action((names: readonly string[], options: AlterOptions) =>
     alter([...new Set(theTopics(names, options))], options, context),

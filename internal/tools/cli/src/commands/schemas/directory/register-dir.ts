@@ -2,7 +2,7 @@ import { toError } from '@streambus/runtime';
 import type { Command } from 'commander';
 import type { CliContext } from '../../../base/context.ts';
 import { CliError } from '../../../base/errors.ts';
-import { addConnectionOptions } from '../../../client/connection.ts';
+import { addCommonOptions } from '../../../client/common-options.ts';
 import { type RegistryOptions, withRegistry } from '../../../client/schemas/with-registry.ts';
 import { pairsOption } from '../../../options/options.ts';
 import type { ResultOptions } from '../../../output/result.ts';
@@ -45,10 +45,8 @@ export function defineRegisterDir(command: Command, context: CliContext): void {
     .addOption(allowOlderOption())
     .option('--strict', 'also fail for a warning, or a change that is not proved compatible');
   addExcludeOption(command);
-  command
-    .option('--registry <URL>', 'the schema registry (default: that of the brokers)')
-    .option('--json', 'print JSON');
-  addConnectionOptions(command);
+  command.option('--registry <URL>', 'the schema registry (default: that of the brokers)');
+  addCommonOptions(command);
   command
     .addHelpText('after', help)
     .action((directory: string, options: RegisterDirOptions) => run(directory, options, context));
