@@ -1,13 +1,12 @@
-import { makeDirectory, useCluster } from '@streambus-testing/broker';
-import { afterAll, expect, it, vi } from 'vitest';
+import { useCluster, useDirectory } from '@streambus-testing/broker';
+import { expect, it, vi } from 'vitest';
 
-const backup = makeDirectory();
+const backup = useDirectory();
 const { broker, leadersOf, run } = useCluster(
   3,
-  { authorizerClassName: 'StandardAuthorizer', allowEveryoneIfNoAclFound: true, backupLocation: `file:${backup.path}` },
+  { authorizerClassName: 'StandardAuthorizer', allowEveryoneIfNoAclFound: true, backupLocation: `file:${backup}` },
   { idsFromZero: true },
 );
-afterAll(() => backup[Symbol.dispose]());
 
 it('reports no success for all partitions to a user who may not describe some of them', async () => {
   await run('topics create payroll --partitions 3 --replicas 1');

@@ -1,12 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeDirectory, runCommand, useBroker } from '@streambus-testing/broker';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { runCommand, useBroker, useDirectory } from '@streambus-testing/broker';
+import { beforeAll, describe, expect, it } from 'vitest';
 
 const source = useBroker();
 const target = useBroker({ config: { authorizerClassName: 'StandardAuthorizer', allowEveryoneIfNoAclFound: true } });
-const directory = makeDirectory();
-afterAll(() => directory[Symbol.dispose]());
+const directory = useDirectory();
 
 const silent = { code: 0, stdout: '', stderr: '' };
 const saying = (code: number, text: string) => ({ code, stderr: expect.stringContaining(text) });
@@ -19,7 +18,7 @@ beforeAll(async () => {
     for (const name of ['same', 'swapped', 'secret']) {
       const names = name === 'swapped' && cluster === target ? ['to', 'from'] : ['from', 'to'];
       const fields = names.map((field) => ({ name: field, type: 'string' }));
-      const file = join(directory.path, `${name}.avsc`);
+      const file = join(directory, `${name}.avsc`);
       writeFileSync(file, JSON.stringify({ type: 'record', name, fields }));
       await cluster.run(['schemas', 'register', `${name}-value`, file]);
       if (cluster === source) await source.run(`produce ${name} --schema ${name}-value`, '{"from":"a","to":"b"}\n');
@@ -68,7 +67,7 @@ it('fails --strict, and an export with digests, if the schema cannot be read', a
 });
 
 async function register(cluster: typeof source, subject: string, messages: string): Promise<number> {
-  const file = join(directory.path, 'schema.proto');
+  const file = join(directory, 'schema.proto');
   writeFileSync(file, messages);
   return JSON.parse((await cluster.run(['schemas', 'register', subject, file, '--json'])).stdout).id;
 }
@@ -117,7 +116,7 @@ it('a decoded copy does not move a value into the field that took over its name'
 });
 
 it('--decode keeps the digits of JSON numbers', async () => {
-  const [file, value] = [join(directory.path, 'number.json'), '1234567890.123456789012345678'];
+  const [file, value] = [join(directory, 'number.json'), '1234567890.123456789012345678'];
   writeFileSync(file, '{"type":"number"}');
   await source.run(['schemas', 'register', 'digits-value', file]);
   await source.run('produce digits --schema digits-value', value);
@@ -125,7 +124,7 @@ it('--decode keeps the digits of JSON numbers', async () => {
 });
 
 describe('with authentication and ACLs', () => {
-  const adminPasswordFile = join(directory.path, 'admin.txt');
+  const adminPasswordFile = join(directory, 'admin.txt');
   writeFileSync(adminPasswordFile, 'admin-secret', { mode: 0o600 });
   const listeners = [{ name: 'SASL_PLAINTEXT', host: '127.0.0.1', port: 0 }];
   const secured = useBroker({ config: { listeners, adminUser: 'admin', adminPasswordFile } });
@@ -142,7 +141,7 @@ describe('with authentication and ACLs', () => {
   it('ids are verified with Write on the topic and Read on the subject', async () => {
     await as('admin', 'users add ann', 'ann-secret');
     await as('admin', 'topics create copy');
-    await as('admin', `schemas register same-value ${join(directory.path, 'same.avsc')}`);
+    await as('admin', `schemas register same-value ${join(directory, 'same.avsc')}`);
     await as('admin', 'acls add ann --allow write --topic copy');
     const lines = await save('same --schema-digests');
     const [load, registry] = ['produce copy --from-json --strict', `--registry http://${secured.broker.bootstrap}`];

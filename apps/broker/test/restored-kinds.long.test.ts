@@ -2,12 +2,12 @@ import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from '@streambus/client';
 import { inventory } from '@streambus/service/inventory';
-import { makeDirectory, runCommand } from '@streambus-testing/broker';
+import { runCommand, useDirectory } from '@streambus-testing/broker';
 import { type StartBrokerOptions, startBroker } from 'streambus';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it, vi } from 'vitest';
 
-const directory = makeDirectory();
-const backup = join(directory.path, 'backup');
+const directory = useDirectory();
+const backup = join(directory, 'backup');
 const from = ['--from', `file:${backup}`];
 
 async function start(options: StartBrokerOptions = {}) {
@@ -45,8 +45,6 @@ beforeAll(async () => {
   await cluster.admin.configure({ group: 'billing' }, { 'consumer.session.timeout.ms': '50000' });
 });
 
-afterAll(() => directory[Symbol.dispose]());
-
 it.skipIf(process.platform === 'win32')('keeps the files and directories of a backup private', () => {
   const paths = readdirSync(backup, { recursive: true }).map((name) => join(backup, String(name)));
   expect(new Set(paths.map((path) => (statSync(path).mode & 0o777).toString(8)))).toEqual(new Set(['600', '700']));
@@ -54,7 +52,7 @@ it.skipIf(process.platform === 'win32')('keeps the files and directories of a ba
 
 it('names each kind that the copy of a topic lacks, and refuses schema ids with another meaning', async () => {
   await using target = await start();
-  const settings = join(directory.path, 'client.properties');
+  const settings = join(directory, 'client.properties');
   writeFileSync(settings, `bootstrap.servers=${target.bootstrap}\n`);
   const copy = (name: string, ...more: readonly string[]) =>
     runCommand(['restore', ...from, '--command-config', settings, '--topic', 'orders', '--as', name, ...more]);
@@ -80,7 +78,7 @@ it('names each kind that the copy of a topic lacks, and refuses schema ids with 
 });
 
 it('restores every kind into a data directory, whose backup in the same location needs no --cluster', async () => {
-  const dir = join(directory.path, 'restored');
+  const dir = join(directory, 'restored');
   const { kinds, clusterId } = JSON.parse((await runCommand(['restore', ...from, '--data-dir', dir, '--json'])).stdout);
   expect(kinds).toMatchObject(inventory.map((kind) => ({ state: kind.backup === 'copied' ? 'restored' : 'local' })));
   {

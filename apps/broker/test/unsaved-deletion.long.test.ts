@@ -1,10 +1,9 @@
 import { mkdirSync, renameSync } from 'node:fs';
-import { makeDirectory, startCommand, useCluster } from '@streambus-testing/broker';
-import { afterAll, expect, it } from 'vitest';
+import { startCommand, useCluster, useDirectory } from '@streambus-testing/broker';
+import { expect, it } from 'vitest';
 
-const directory = makeDirectory();
-afterAll(() => directory[Symbol.dispose]());
-const [backup, unmounted] = [`${directory.path}/backup`, `${directory.path}/unmounted`];
+const directory = useDirectory();
+const [backup, unmounted] = [`${directory}/backup`, `${directory}/unmounted`];
 mkdirSync(backup);
 const cluster = useCluster(2, {
   backupLocation: `file:${backup}`,

@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtempDisposable, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import {
   type BrokerProcess,
@@ -58,18 +58,14 @@ describe('the programs that the console shows for Node', () => {
     const response = await fetch(`${broker.adminUrl}/api/v1/snippets?listener=${listener}`);
     const { snippets } = (await response.json()) as { snippets: { client: string; file: string; code: string }[] };
     const snippet = snippets.find((each) => each.client === client);
-    const place = await mkdtemp(`${here}snippet-`);
-    try {
-      const file = `${place}/${snippet?.file}`;
-      const certificates = `${directory.path}/certs`;
-      const code = (snippet?.code ?? '')
-        .replaceAll('authority.pem', `${certificates}/authority.pem`)
-        .replaceAll('client.pem', `${certificates}/admin/client.pem`);
-      await writeFile(file, code);
-      await using program = runScript(new URL(`file://${file}`), [], { KAFKA_PASSWORD: password });
-      await program.until('the record', (lines) => lines.includes('two coffees'));
-    } finally {
-      await rm(place, { recursive: true, force: true });
-    }
+    await using place = await mkdtempDisposable(`${here}snippet-`);
+    const file = `${place.path}/${snippet?.file}`;
+    const certificates = `${directory.path}/certs`;
+    const code = (snippet?.code ?? '')
+      .replaceAll('authority.pem', `${certificates}/authority.pem`)
+      .replaceAll('client.pem', `${certificates}/admin/client.pem`);
+    await writeFile(file, code);
+    await using program = runScript(new URL(`file://${file}`), [], { KAFKA_PASSWORD: password });
+    await program.until('the record', (lines) => lines.includes('two coffees'));
   });
 });

@@ -1,4 +1,4 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtempDisposable, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { startLineProcess } from '@streambus-testing/harness';
 import { type RunningBroker, startBroker } from 'streambus';
@@ -14,15 +14,11 @@ async function programsOf(page: string): Promise<string[]> {
 
 /** Runs a program on a broker until it prints a line. */
 async function expectLine(program: string, { bootstrap }: RunningBroker, line: string): Promise<void> {
-  const directory = await mkdtemp(join(here, 'guide-'));
-  try {
-    const file = join(directory, 'program.mjs');
-    await writeFile(file, program.replaceAll('localhost:9092', bootstrap));
-    await using running = startLineProcess(process.execPath, ['--conditions=@streambus/source', file]);
-    await running.until(line, (lines) => lines.includes(line), 120_000);
-  } finally {
-    await rm(directory, { recursive: true, force: true });
-  }
+  await using directory = await mkdtempDisposable(join(here, 'guide-'));
+  const file = join(directory.path, 'program.mjs');
+  await writeFile(file, program.replaceAll('localhost:9092', bootstrap));
+  await using running = startLineProcess(process.execPath, ['--conditions=@streambus/source', file]);
+  await running.until(line, (lines) => lines.includes(line), 120_000);
 }
 
 /** Each on a broker of its own, as after a move of the cluster. */

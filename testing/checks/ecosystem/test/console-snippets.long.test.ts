@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtempDisposable, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -37,17 +37,13 @@ async function runSnippet(
   const response = await fetch(`${api}/api/v1/snippets`, { headers });
   const { snippets } = (await response.json()) as { snippets: { client: string; file: string; code: string }[] };
   const { file: name = '', code = '' } = snippets.find((each) => each.client === client) ?? {};
-  const directory = await mkdtemp(join(commandOf === node ? here : tmpdir(), 'snippet-'));
-  try {
-    const file = join(directory, name);
-    await writeFile(file, code.replaceAll('authority.pem', authority));
-    const found = await commandOf(file).catch((thrown) => skipMissing(context, thrown));
-    const environment = { ...found.environment, KAFKA_PASSWORD: password };
-    await using program = startLineProcess(found.command, found.parameters, environment);
-    await program.until('the record', (lines) => lines.includes('two coffees'), 120_000);
-  } finally {
-    await rm(directory, { recursive: true, force: true });
-  }
+  await using directory = await mkdtempDisposable(join(commandOf === node ? here : tmpdir(), 'snippet-'));
+  const file = join(directory.path, name);
+  await writeFile(file, code.replaceAll('authority.pem', authority));
+  const found = await commandOf(file).catch((thrown) => skipMissing(context, thrown));
+  const environment = { ...found.environment, KAFKA_PASSWORD: password };
+  await using program = startLineProcess(found.command, found.parameters, environment);
+  await program.until('the record', (lines) => lines.includes('two coffees'), 120_000);
 }
 
 describe('the programs that the console shows', () => {

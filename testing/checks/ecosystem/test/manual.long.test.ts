@@ -1,4 +1,4 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtempDisposable, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -36,16 +36,12 @@ describe('the programs of docs/guides/clients.md', () => {
     ['Sarama', 'main.go', goFileCommand],
   ])('%s sends an order and prints it', { timeout: 600_000 }, async ([heading, name, commandOf], context) => {
     await using broker = await startBroker();
-    const directory = await mkdtemp(join(commandOf === node ? here : tmpdir(), 'manual-'));
-    try {
-      const file = join(directory, name);
-      await writeFile(file, programOf(heading).replaceAll('localhost:9092', broker.bootstrap));
-      const found = await commandOf(file).catch((thrown) => skipMissing(context, thrown));
-      await using program = startLineProcess(found.command, found.parameters, found.environment);
-      await program.until('the order', (lines) => lines.includes('two coffees'), 120_000);
-    } finally {
-      await rm(directory, { recursive: true, force: true });
-    }
+    await using directory = await mkdtempDisposable(join(commandOf === node ? here : tmpdir(), 'manual-'));
+    const file = join(directory.path, name);
+    await writeFile(file, programOf(heading).replaceAll('localhost:9092', broker.bootstrap));
+    const found = await commandOf(file).catch((thrown) => skipMissing(context, thrown));
+    await using program = startLineProcess(found.command, found.parameters, found.environment);
+    await program.until('the order', (lines) => lines.includes('two coffees'), 120_000);
   });
 });
 
@@ -85,16 +81,12 @@ describe('the programs of docs/guides/clients.md that authenticate over TLS', ()
     ['Sarama', 'main.go', goFileCommand],
   ])('%s sends an order', { timeout: 600_000 }, async ([heading, name, commandOf], context) => {
     const before = await countOrders();
-    const directory = await mkdtemp(join(commandOf === node ? here : tmpdir(), 'manual-'));
-    try {
-      const file = join(directory, name);
-      await writeFile(file, secured(heading));
-      const found = await commandOf(file).catch((thrown) => skipMissing(context, thrown));
-      await using program = startLineProcess(found.command, found.parameters, found.environment);
-      expect(await program.ended, program.stderr).toBe(0);
-    } finally {
-      await rm(directory, { recursive: true, force: true });
-    }
+    await using directory = await mkdtempDisposable(join(commandOf === node ? here : tmpdir(), 'manual-'));
+    const file = join(directory.path, name);
+    await writeFile(file, secured(heading));
+    const found = await commandOf(file).catch((thrown) => skipMissing(context, thrown));
+    await using program = startLineProcess(found.command, found.parameters, found.environment);
+    expect(await program.ended, program.stderr).toBe(0);
     expect(await countOrders()).toBe(before + 1);
   });
 

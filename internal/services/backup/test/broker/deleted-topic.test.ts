@@ -1,12 +1,11 @@
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { apis, errorCode } from '@streambus/kafka';
-import { createTopic, makeDirectory, produceValues, useCluster, valuesFrom } from '@streambus-testing/broker';
-import { afterAll, expect, it } from 'vitest';
+import { createTopic, produceValues, useCluster, useDirectory, valuesFrom } from '@streambus-testing/broker';
+import { expect, it } from 'vitest';
 
-const directory = makeDirectory();
-afterAll(() => directory[Symbol.dispose]());
-const backup = join(directory.path, 'backup');
+const directory = useDirectory();
+const backup = join(directory, 'backup');
 mkdirSync(backup);
 // No periodic upload happens during the test.
 const cluster = useCluster(2, { backupLocation: `file:${backup}`, backupMaxDelayMs: 3_600_000 });
