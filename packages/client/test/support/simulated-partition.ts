@@ -81,6 +81,12 @@ export class SimulatedPartition {
     this.epoch++;
   }
 
+  /** Drops the batches that begin at this offset or later. */
+  truncate(offset: number): void {
+    this.#batches = this.#batches.filter((batch) => batch.offset < offset);
+    this.safeEnd = this.end;
+  }
+
   /** Batches from the one with this offset on, of those that are safe. */
   read(offset: number): Uint8Array {
     const found = this.#batches.filter(({ end }) => end > offset && end <= this.safeEnd).slice(0, 3);
