@@ -1,5 +1,3 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { apis, encodeRecordBatch } from '@streambus/kafka';
 import {
@@ -12,14 +10,14 @@ import {
   produce,
   produceBytes,
   produceValues,
+  useDirectory,
   valuesFrom,
   zeroId,
 } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 
-const root = mkdtempSync(join(tmpdir(), 'streambus-restart-'));
-afterAll(() => rmSync(root, { recursive: true, force: true }));
+const root = useDirectory();
 
 /** One life of a broker on a directory. */
 async function live<T>(
