@@ -78,11 +78,11 @@ export function minimumBytes(type: PrimitiveType | 'array', flexible: boolean): 
 export function minimumStructBytes(fields: Fields, version: number, flexible: boolean): number {
   return Object.values(fields)
     .filter((field) => isInline(field, version))
-    .map((field) =>
-      field.type === 'struct'
-        ? minimumStructBytes(field.fields, version, flexible)
-        : minimumBytes(field.type, flexible),
-    )
+    .map((field) => {
+      if (field.type !== 'struct') return minimumBytes(field.type, flexible);
+      // A null struct is only its marker.
+      return inVersions(field.nullable, version) ? 1 : minimumStructBytes(field.fields, version, flexible);
+    })
     .reduce((sum, bytes) => sum + bytes, flexible ? 1 : 0);
 }
 
