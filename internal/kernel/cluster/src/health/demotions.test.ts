@@ -179,6 +179,15 @@ it('does not blame a broker whose last report has the silence of one that has re
   expect(new Set(await run(3000))).toEqual(new Set(['3 normal']));
 });
 
+it.each([
+  ['full for three more seconds', 3000, []],
+  ['cut', never, ['3 demoted link']],
+])('tells whether a link that was full during the warm-up is %s', async (_name, nextMs, steps) => {
+  const delayAt = (nowMs: number) => (nowMs < -5000 ? 4000 : nextMs);
+  const { run } = await startCluster(slowLinks([2, 3], (nowMs) => (nowMs > -5600 && nowMs < 0 ? delayAt(nowMs) : 0)));
+  expect(await run(7000)).toEqual(steps);
+});
+
 it('does not blame the other end of a link to a demoted broker', async () => {
   const { run } = await startCluster();
   expect(

@@ -40,7 +40,7 @@ export interface PeerDelay {
 interface Peer {
   readonly incarnation: string;
   readonly roundTrips: DelayWindow;
-  readonly warmFromMs: number;
+  warmFromMs: number;
   probedMs: number;
   isProbing: boolean;
   /** When the first probe without a response was sent. */
@@ -195,7 +195,10 @@ export class PeerHealth {
     peer.isProbing = false;
     if (report === undefined) return;
     const atMs = clock.monotonicMs();
-    peer.roundTrips.noteCompleted(atMs - sinceMs, atMs);
+    const roundTripMs = atMs - sinceMs;
+    peer.roundTrips.noteCompleted(roundTripMs, atMs);
+    // A backlog can fill a link beyond the warm-up. The next probe may take as long, which must not look like a cut.
+    if (atMs < peer.warmFromMs) peer.warmFromMs = Math.max(peer.warmFromMs, atMs + roundTripMs);
     peer.silentSinceMs = undefined;
     peer.latest = { report, atMs };
   }
