@@ -230,6 +230,16 @@ it('does not return to a fenced broker, although it never refreshes its view', a
   expect(requests).toBe(0);
 });
 
+it('avoids a fenced broker that has not failed it yet', async () => {
+  const { clock, link, state, victim } = await start();
+  const ask = () => clock.until(link.call('any', apis.metadata, { topics: [] }));
+  await clock.until(link.connect({ broker: 2 }));
+  state.victim = 'fenced';
+  while ((await ask()).brokers.length === 3);
+  victim.override(apis.metadata, () => 'drop');
+  for (let count = 0; count < 20; count++) expect((await ask()).brokers).toHaveLength(2);
+});
+
 it('keeps asking other brokers for metadata that fail at first', async () => {
   const { clock, link, fakes, victim } = await start();
   await clock.until(link.refresh());

@@ -165,11 +165,9 @@ export class AnyBroker {
       return false;
     }
     if (metadata === undefined) return true;
-    // A view that is never refreshed keeps a fenced broker, and the client would try it again every `avoidMs`.
-    for (const [id, address] of view.brokers) {
-      const name = formatAddress(address);
-      if (this.isAvoided(name) && !metadata.brokers.some(({ nodeId }) => nodeId === id)) this.#avoid(name);
-    }
+    // A view that is never refreshed keeps a fenced broker, and the client would keep trying it.
+    const listed = new Set(metadata.brokers.map(({ nodeId }) => nodeId));
+    for (const [id, address] of view.brokers) if (!listed.has(id)) this.#avoid(formatAddress(address));
     this.#avoidedUntilMs.delete(source);
     this.#demoted = new Set(
       metadata.brokers.filter(({ nodeId }) => metadata.demotedBrokers?.includes(nodeId)).map(formatAddress),
