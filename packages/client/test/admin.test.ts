@@ -316,6 +316,17 @@ it('deletes a group although the response is lost', async () => {
   await expect(admin.deleteGroup('retired')).rejects.toMatchObject({ kafkaError: 'GROUP_ID_NOT_FOUND' });
 });
 
+it('deletes a group whose coordinator moves after its write, and still refuses an unknown one', async () => {
+  await cluster.admin.setGroupOffsets('moved', [{ topic: await filled('moved-group'), partition: 0, offset: 1 }]);
+  let attempts = 0;
+  const results = [{ groupId: 'moved', errorCode: errorCodes.NOT_COORDINATOR }];
+  const { admin } = connectThrough(
+    new Interceptor().on(apis.deleteGroups, (response) => (attempts++ % 2 === 0 ? { ...response, results } : response)),
+  );
+  await admin.deleteGroup('moved');
+  await expect(admin.deleteGroup('moved')).rejects.toMatchObject({ kafkaError: 'GROUP_ID_NOT_FOUND' });
+});
+
 it('reads and sets the offsets of the group with the empty id', async () => {
   const { admin } = cluster;
   const offsets = [{ topic: (await filled('unnamed')).name, partition: 0, offset: 3 }];

@@ -14,10 +14,12 @@ import { withRetries } from './with-retries.ts';
 /** Deletes a group without members. @throws ClientError */
 export function deleteGroupWithRetries(link: ClusterLink, group: string): Promise<void> {
   let existed: boolean | undefined;
-  return withRetries(link, `delete the group ${group}`, async (transport, mayBeApplied) => {
+  return withRetries(link, `delete the group ${group}`, async (transport) => {
+    // Even a refused attempt may have deleted it: a coordinator that moves after its write returns NOT_COORDINATOR.
+    const mayBeDeleted = existed === true;
     existed ??= await isKnownGroup(transport, group);
     await deleteGroup(transport, { group }).catch((thrown: unknown) => {
-      if (!existed || !mayBeApplied || kafkaErrorOf(thrown) !== 'GROUP_ID_NOT_FOUND') throw thrown;
+      if (!mayBeDeleted || kafkaErrorOf(thrown) !== 'GROUP_ID_NOT_FOUND') throw thrown;
     });
   });
 }
