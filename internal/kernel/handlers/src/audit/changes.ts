@@ -4,7 +4,7 @@ import { brokerConfigs, topicConfigs } from '@streambus/metadata';
 import type { LogFields } from '@streambus/runtime';
 import { groupSettingNames, isConfigKey, loggerNames } from '@streambus/settings';
 import { resourceType } from '../configs/config-codes.ts';
-import { operationCodes, patternCodes, permissionCodes, resourceTypeCodes } from '../security/acl-codes.ts';
+import { operationCodes, patternCodes, permissionCodes, resourceTypeCodes } from '../responses/acl-codes.ts';
 
 /** Settings whose values are secrets, whether this broker has them or not. */
 const secret = /password|secret|credential|jaas|token|\bkey$/i;

@@ -1,26 +1,10 @@
 import { type AccessClient, type Authorizer, clusterResource, type Operation } from '@streambus/security';
-
-/** Operations with a bit in the fields for authorized operations (KIP-430). */
-type ShownOperation = keyof typeof bits;
-
-/** Kafka's numbers. */
-const bits = {
-  read: 3,
-  write: 4,
-  create: 5,
-  delete: 6,
-  alter: 7,
-  describe: 8,
-  clusterAction: 9,
-  describeConfigs: 10,
-  alterConfigs: 11,
-  idempotentWrite: 12,
-} as const satisfies Partial<Record<Operation, number>>;
+import { operationCodes } from './acl-codes.ts';
 
 type ResourceType = 'topic' | 'group' | 'cluster';
 
 /** The operations that apply to each resource type. */
-const operationsOf: Readonly<Record<ResourceType, readonly ShownOperation[]>> = {
+const operationsOf: Readonly<Record<ResourceType, readonly Operation[]>> = {
   topic: ['read', 'write', 'create', 'delete', 'alter', 'describe', 'describeConfigs', 'alterConfigs'],
   group: ['read', 'delete', 'describe', 'describeConfigs', 'alterConfigs'],
   cluster: ['create', 'alter', 'describe', 'clusterAction', 'idempotentWrite', 'describeConfigs', 'alterConfigs'],
@@ -32,8 +16,9 @@ const everything: Readonly<Record<ResourceType, number>> = {
   cluster: sumOf(operationsOf.cluster),
 };
 
-function sumOf(operations: readonly ShownOperation[]): number {
-  return operations.reduce((sum, operation) => sum | (1 << bits[operation]), 0);
+/** Each operation is the bit of its code (KIP-430). */
+function sumOf(operations: readonly Operation[]): number {
+  return operations.reduce((sum, operation) => sum | (1 << operationCodes.codeOf(operation)), 0);
 }
 
 /** Returns what a client may do with a topic or a group. */

@@ -1,7 +1,7 @@
 import { type AccessRule, accessRuleKey, sortedMapOf } from '@streambus/metadata';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { operationCodes, patternCodes, permissionCodes, resourceTypeCodes } from './acl-codes.ts';
+import { operationCodes, patternCodes, permissionCodes, resourceTypeCodes } from '../responses/acl-codes.ts';
 import { knowsRegistryAcls, matcherOf, selectRules } from './acl-filter.ts';
 
 const names = ['a', 'ab', 'abc', '*'];

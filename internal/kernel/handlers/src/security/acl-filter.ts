@@ -1,6 +1,5 @@
 import { type AccessRule, accessRuleKey, type SortedMap } from '@streambus/metadata';
 import type { RequestContext } from '@streambus/server';
-import { type Failure, failure } from '../responses/failure.ts';
 import {
   anyCode,
   type Codes,
@@ -9,7 +8,8 @@ import {
   patternCodes,
   permissionCodes,
   resourceTypeCodes,
-} from './acl-codes.ts';
+} from '../responses/acl-codes.ts';
+import { type Failure, failure } from '../responses/failure.ts';
 
 /** The fields of a filter in DescribeAcls and DeleteAcls. `null` matches everything. */
 export interface AclFilter {

@@ -14,10 +14,10 @@ import {
 import { mapInTurns, runInTurns } from '@streambus/runtime';
 import { type AccessClient, clusterResource, parsePrincipal, parseSubnet, registryResource } from '@streambus/security';
 import type { Handler } from '@streambus/server';
+import { operationCodes, patternCodes, permissionCodes, resourceTypeCodes } from '../responses/acl-codes.ts';
 import { type Failure, failure, success } from '../responses/failure.ts';
 import { metadataErrorName } from '../responses/metadata-errors.ts';
 import type { BrokerServices } from '../services/services.ts';
-import { operationCodes, patternCodes, permissionCodes, resourceTypeCodes } from './acl-codes.ts';
 import { knowsRegistryAcls, matcherOf, type RuleMatcher, selectRules } from './acl-filter.ts';
 
 type AclServices = Pick<BrokerServices, 'authorizer' | 'clock' | 'store'>;
