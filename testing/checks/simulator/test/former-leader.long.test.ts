@@ -1,29 +1,12 @@
 import { apis } from '@streambus/kafka';
-import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
-import { Cluster } from '../src/cluster/cluster.ts';
-import { WholeReplicas } from '../src/cluster/whole-replicas.ts';
+import type { Cluster } from '../src/cluster/cluster.ts';
 import { ClientProcesses } from '../src/kafka/client-processes.ts';
 import { errorName } from '../src/kafka/kafka-client.ts';
-import { Checker } from '../src/run/checker.ts';
-import { createLoad } from '../src/run/load.ts';
-import { configurationOf } from '../src/setup/draw-configuration.ts';
-import { noTrace } from '../src/setup/trace.ts';
-import { World } from '../src/world/world.ts';
+import { createLoadedCluster } from './support/loaded-cluster.ts';
 
 it('a leader that has not heard of its successor never says that a later offset does not exist', async () => {
-  const world = new World();
-  const random = createSeededRandom(1);
-  const drawn = configurationOf(1, 'brokers', 'disks');
-  const topics = [{ partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, isCompacted: false }];
-  const configuration = { ...drawn, size: 3, brokers: { ...drawn.brokers, topics } };
-  const checker = new Checker(world, noTrace, new WholeReplicas(() => cluster));
-  const cluster = new Cluster({ configuration, world, random: random.fork(), trace: noTrace, observer: checker });
-  const load = createLoad({ world, cluster, configuration, random: random.fork(), checker, trace: noTrace });
-  world.afterEvent = () => {
-    cluster.look();
-    checker.assertNoViolation();
-  };
+  const { world, random, configuration, checker, cluster, load } = createLoadedCluster(1);
   const runUntil = async (isDone: () => boolean) =>
     expect(await world.runUntil(isDone, world.nowUs + 120_000_000)).toBe(true);
 
@@ -34,7 +17,12 @@ it('a leader that has not heard of its successor never says that a later offset 
     return lookup?.kind === 'leading' ? lookup.partition : undefined;
   };
 
-  const processes = new ClientProcesses({ world, cluster, random: random.fork(), traits: drawn.brokers.clients });
+  const processes = new ClientProcesses({
+    world,
+    cluster,
+    random: random.fork(),
+    traits: configuration.brokers.clients,
+  });
   /** Fetches as librdkafka does before version 2.1: without a leader epoch. */
   const fetchFrom = async (id: number, fetchOffset: number) => {
     const client = processes.create('old consumer');

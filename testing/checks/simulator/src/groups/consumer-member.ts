@@ -100,7 +100,7 @@ export class ConsumerMember {
       await this.#topics.refresh();
       this.#reconcile();
     }
-    this.#coordinator ??= await this.#findCoordinator();
+    this.#coordinator ??= await this.#parts.client.findCoordinator({ key: groupId });
     if (this.#coordinator === undefined) return false;
     const names = this.#topics.names;
     const subscription = this.#usesPattern
@@ -247,16 +247,9 @@ export class ConsumerMember {
     const { client, instanceId } = this.#parts;
     this.#owned.clear();
     this.#tell();
-    const coordinator = this.#coordinator ?? (await this.#findCoordinator());
+    const coordinator = this.#coordinator ?? (await client.findCoordinator({ key: groupId }));
     if (coordinator === undefined || this.#epoch === 0) return;
     const request = { groupId, memberId: this.#memberId, memberEpoch, instanceId };
     await client.attempt(() => client.call(coordinator, apis.consumerGroupHeartbeat, heartbeatVersion, request));
-  }
-
-  async #findCoordinator(): Promise<number | undefined> {
-    const { client } = this.#parts;
-    const request = { key: groupId };
-    const response = await client.attempt(() => client.call(client.anyBroker(), apis.findCoordinator, 2, request));
-    return response?.errorCode === 0 ? response.nodeId : undefined;
   }
 }

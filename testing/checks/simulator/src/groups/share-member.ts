@@ -58,15 +58,13 @@ export class ShareMember {
 
   async #beat(memberEpoch = this.#epoch): Promise<void> {
     const { client } = this.#parts;
-    const found = await client.attempt(() =>
-      client.call(client.anyBroker(), apis.findCoordinator, 2, { key: shareGroupId }),
-    );
-    if (found?.errorCode !== 0) return;
+    const coordinator = await client.findCoordinator({ key: shareGroupId });
+    if (coordinator === undefined) return;
     // Of compacted topics some records may be gone before any reader has seen them.
     const subscribedTopicNames = this.#topics.names.filter((name) => !name.startsWith(compactedPrefix));
     const request = { groupId: shareGroupId, memberId: this.#memberId, memberEpoch, subscribedTopicNames };
     const response = await client.attempt(() =>
-      client.call(found.nodeId, apis.shareGroupHeartbeat, heartbeatVersion, request),
+      client.call(coordinator, apis.shareGroupHeartbeat, heartbeatVersion, request),
     );
     if (response === undefined) return;
     this.#epoch = response.errorCode === 0 ? response.memberEpoch : 0;

@@ -50,7 +50,7 @@ export class GroupMember {
 
   /** @returns undefined where it has to be tried again */
   async #join(): Promise<(Membership & Pick<JoinGroupResponse, 'leader' | 'members'>) | undefined> {
-    const coordinator = await this.#findCoordinator();
+    const coordinator = await this.#parts.client.findCoordinator({ key: groupId });
     if (coordinator === undefined) return undefined;
     const { client } = this.#parts;
     const protocols = [{ name: 'spread', metadata: new Uint8Array(0) }];
@@ -164,17 +164,10 @@ export class GroupMember {
 
   async #leave(): Promise<void> {
     const { client } = this.#parts;
-    const coordinator = await this.#findCoordinator();
+    const coordinator = await client.findCoordinator({ key: groupId });
     if (coordinator === undefined || this.#memberId === '') return;
     const request = { groupId, members: [{ memberId: this.#memberId }] };
     await client.attempt(() => client.call(coordinator, apis.leaveGroup, 3, request));
-  }
-
-  async #findCoordinator(): Promise<number | undefined> {
-    const { client } = this.#parts;
-    const request = { key: groupId };
-    const response = await client.attempt(() => client.call(client.anyBroker(), apis.findCoordinator, 2, request));
-    return response?.errorCode === 0 ? response.nodeId : undefined;
   }
 
   /** A member that is no longer known joins as a new one. @returns the error's name */

@@ -57,6 +57,11 @@ export class KafkaClient {
     return await connection.call(api, version, request, timeoutMs);
   }
 
+  async findCoordinator(request: RequestInputOf<typeof apis.findCoordinator>): Promise<number | undefined> {
+    const response = await this.attempt(() => this.call(this.anyBroker(), apis.findCoordinator, 2, request));
+    return response?.errorCode === 0 ? response.nodeId : undefined;
+  }
+
   /** Any broker, alive or not. */
   anyBroker(): number {
     const ids = [...this.parts.brokers.keys()];

@@ -58,9 +58,7 @@ export class OffsetCommitter {
 
   async #find(): Promise<number | undefined> {
     const { client, name: key } = this.#parts;
-    if (this.#coordinator !== undefined) return this.#coordinator;
-    const response = await client.attempt(() => client.call(client.anyBroker(), apis.findCoordinator, 2, { key }));
-    if (response?.errorCode === 0) this.#coordinator = response.nodeId;
+    this.#coordinator ??= await client.findCoordinator({ key });
     return this.#coordinator;
   }
 }

@@ -1,4 +1,3 @@
-import { apis } from '@streambus/kafka';
 import type { KafkaClient } from '../kafka/kafka-client.ts';
 import { failureOf } from './transaction-errors.ts';
 
@@ -26,7 +25,8 @@ export class CoordinatorCalls {
   ): Promise<T> {
     const client = this.#client;
     for (;;) {
-      const broker = await this.#find();
+      this.#broker ??= await client.findCoordinator(this.#key);
+      const broker = this.#broker;
       const response = broker === undefined ? undefined : await client.attempt(() => call(broker));
       if (response?.error === 'NONE') return response;
       const failure = response && failureOf(response.error, request);
@@ -35,13 +35,5 @@ export class CoordinatorCalls {
       if (response?.error !== 'CONCURRENT_TRANSACTIONS') this.#broker = undefined;
       await client.backOff();
     }
-  }
-
-  async #find(): Promise<number | undefined> {
-    const client = this.#client;
-    if (this.#broker !== undefined) return this.#broker;
-    const response = await client.attempt(() => client.call(client.anyBroker(), apis.findCoordinator, 2, this.#key));
-    if (response?.errorCode === 0) this.#broker = response.nodeId;
-    return this.#broker;
   }
 }
