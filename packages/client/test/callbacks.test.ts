@@ -1,6 +1,6 @@
 import { apis, apiVersionsRows } from '@streambus/kafka';
 import { silentLogger } from '@streambus/runtime';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { nodePorts } from '../src/connection/node-ports.ts';
 import { type ConnectOptions, type Login, topic } from '../src/index.ts';
 import { startFake } from './support/start-fake.ts';
@@ -124,8 +124,7 @@ it.each([
 });
 
 it('turns the errors of a logger into process warnings', async () => {
-  const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => emitWarning.mockRestore());
+  using emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   const warn = (): never => {
     throw new Error('disk full');
   };

@@ -12,8 +12,7 @@ it.each([
 ])(
   'sends a record with %j and minDelayMs %s as due in %i ms',
   async (fields, minDelayMs, expectedMs, notices, warnings) => {
-    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-    onTestFinished(() => warn.mockRestore());
+    using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', notices);
     onTestFinished(() => void vi.unstubAllEnvs());
     const clock = createManualClock();

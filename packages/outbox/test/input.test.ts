@@ -85,8 +85,7 @@ describe('a row stores the options as the client reads them', () => {
     ['jobs', 4, 0],
     [undefined, 4, 1],
   ] as const)('of a queue object with retryScope %s', async (retryScope, attempts, warnings) => {
-    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-    onTestFinished(() => warn.mockRestore());
+    using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     await using broker = await startBroker();
     await using cluster = connect(broker.bootstrap);
     const queue = cluster.queue('scoped', { attempts: 4, retryScope });

@@ -581,8 +581,7 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
     [false, 60_002, 0],
     ['wake', 60_003, 0],
   ] as const)('with the channel %s and pollIntervalMs %i warns %i times', async (channel, pollIntervalMs, times) => {
-    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-    onTestFinished(() => warn.mockRestore());
+    using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     const outbox = createOutbox({ channel });
     await outbox.relay({ pool: servers.pool, cluster: servers.cluster, pollIntervalMs }).close();
     expect(warn).not.toHaveBeenCalled();

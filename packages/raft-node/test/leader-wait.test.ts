@@ -77,8 +77,7 @@ it.each([
   async (waitsForOutcome, outcome, notices, warnings) => {
     vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', notices);
     onTestFinished(() => void vi.unstubAllEnvs());
-    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-    onTestFinished(() => warn.mockRestore());
+    using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     const options = { maxLeaderWaitMs: 1234, ...(waitsForOutcome !== undefined && { waitsForOutcome }) };
     await using cluster = await startTestCluster(createJournal, options);
     const leader = await cluster.leader();

@@ -1,7 +1,7 @@
 import { createRaftChannels, createRaftNode, type RaftNode, type RaftTransport } from '@streambus/raft-node';
 import { createManualClock, createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
 import { createMemoryTransportHub } from '@streambus/transport/testing';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { createJournal, encode } from './journal.ts';
 import { expectWarnings } from './warnings.ts';
 
@@ -80,8 +80,7 @@ it('a transport whose messages are too small is refused with strict', async () =
 });
 
 it('a transport with small messages works, with one warning', async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
+  using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   await using world = await startTransports(2000);
   const [one, two] = [await world.start(1), await world.start(2)];
   await world.clock.until(one.node.propose(encode('small')));
@@ -91,8 +90,7 @@ it('a transport with small messages works, with one warning', async () => {
 });
 
 it('takes a transport whose receive returns no function, and null for an option', async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
+  using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   const handlers = new Map<unknown, unknown>();
   const transport: RaftTransport = {
     send: () => 'queued',

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -6,13 +6,9 @@ import { dataFilesBelow, runDataFile } from './conformance/run-file.ts';
 
 describe('the runner', () => {
   function runText(text: string): ReturnType<typeof runDataFile> {
-    const temporary = mkdtempSync(join(tmpdir(), 'raft-conformance-'));
-    try {
-      writeFileSync(join(temporary, 'file.txt'), text);
-      return runDataFile(dataFilesBelow(temporary)[0] ?? '');
-    } finally {
-      rmSync(temporary, { recursive: true });
-    }
+    using temporary = mkdtempDisposableSync(join(tmpdir(), 'raft-conformance-'));
+    writeFileSync(join(temporary.path, 'file.txt'), text);
+    return runDataFile(dataFilesBelow(temporary.path)[0] ?? '');
   }
 
   it('finds the first block that differs', () => {

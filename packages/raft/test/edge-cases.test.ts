@@ -24,7 +24,7 @@ import {
 } from '@streambus/raft';
 import { createMemoryCluster, type MemoryCluster } from '@streambus/raft/testing';
 import { createSeededRandom } from '@streambus/runtime/testing';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 
 const [one, two, three] = [nodeId(1), nodeId(2), nodeId(3)];
 const timeouts = { electionTimeoutTicks: 10, heartbeatTimeoutTicks: 1 };
@@ -139,8 +139,7 @@ describe('a transfer to node 0', () => {
 
 describe('the id of a local thread', () => {
   it.each([localAppendThread, localApplyThread])('%i is accepted as a node id, with a warning', (id) => {
-    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-    onTestFinished(() => warn.mockRestore());
+    using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     const raft = createRaft({ id, ...timeouts }, { storage: new MemoryStorage(), random: createSeededRandom(1) });
     expect(raft.id).toBe(id);
     expect(warn).toHaveBeenCalledExactlyOnceWith(

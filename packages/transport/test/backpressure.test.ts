@@ -91,8 +91,7 @@ it.each([
   async (backpressure, count, notices, warnings) => {
     vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', notices);
     onTestFinished(() => void vi.unstubAllEnvs());
-    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-    onTestFinished(() => warn.mockRestore());
+    using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     const batch = defineChannel({ name: 'batch', codec: bytesCodec, maxQueuedMessages: 4, backpressure });
     const world = new SimulatedWorld([1, 2]);
     const channels = [batch];

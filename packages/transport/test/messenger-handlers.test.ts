@@ -1,5 +1,5 @@
 import { silentLogger } from '@streambus/runtime';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { decodeRejection, encodeRejection, envelopeCodec } from '../src/messenger/envelope.ts';
 import { createScriptedMessenger, type ScriptedMessenger } from './support/scripted-messenger.ts';
 
@@ -90,8 +90,7 @@ describe.each([true, false])('with exposesErrors %s', (exposesErrors) => {
   });
 
   it.each([true, false])('an error is a warning only if it would be lost (logger: %s)', async (hasLogger) => {
-    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-    onTestFinished(() => warn.mockRestore());
+    using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
     const node = createScriptedMessenger({ exposesErrors }, {}, hasLogger ? {} : { logger: silentLogger });
     node.deliver('request', 1, 'a');
     // The same text would cause only one warning.

@@ -101,8 +101,7 @@ describe.each(['sockets', 'memory'] as const)('a messenger on a transport of %s'
   });
 
   it('matches responses in any order, from a peer and from itself, without a warning', async () => {
-    const warn = vi.spyOn(process, 'emitWarning');
-    onTestFinished(() => warn.mockRestore());
+    using warn = vi.spyOn(process, 'emitWarning');
     const { clock, one, two } = await startPair();
     const slow = Promise.withResolvers<void>();
     for (const { messenger } of [one, two])

@@ -1,12 +1,11 @@
 import { bytesCodec, createTransport, defineChannel } from '@streambus/transport';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 
 const options = { clusterId: 'test', nodeId: 1, channels: [defineChannel({ name: 'bytes', codec: bytesCodec })] };
 const none = null as never;
 
 it('takes null as absent, with a warning', () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
+  using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   expect(createTransport({ ...options, peers: none }, { logger: none }).connectedPeers()).toEqual([]);
   expect(warn.mock.calls.filter(([message]) => String(message).includes('of createTransport is null'))).toHaveLength(2);
 });

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { createPrivateKey, generateKeyPairSync, X509Certificate } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -105,29 +105,25 @@ describe.skipIf(!hasOpenSsl)('a key store in PKCS#12 (needs openssl)', () => {
     [['-keypbe', 'PBE-SHA1-3DES', '-certpbe', 'PBE-SHA1-3DES']],
     [['-keypbe', 'NONE', '-certpbe', 'NONE']],
   ])('of OpenSSL is read %#', async (options) => {
-    const directory = mkdtempSync(join(tmpdir(), 'streambus-'));
-    try {
-      const [pem, file] = [join(directory, 'a.pem'), join(directory, 'a.p12')];
-      writeFileSync(pem, issued.privateKey + issued.certificate, { mode: 0o600 });
-      const { status } = spawnSync('openssl', [
-        'pkcs12',
-        '-export',
-        '-in',
-        pem,
-        '-out',
-        file,
-        '-passout',
-        'pass:secret',
-        ...options,
-      ]);
-      expect(status).toBe(0);
-      expect(await readKeyStore(readFileSync(file), { password: 'secret' })).toEqual(whole);
-      if (options.includes('NONE')) return;
-      const wrong = readKeyStore(readFileSync(file), { password: 'x' });
-      await expect(wrong).rejects.toMatchObject({ code: 'CREDENTIALS_WRONG_PASSWORD' });
-    } finally {
-      rmSync(directory, { recursive: true });
-    }
+    using directory = mkdtempDisposableSync(join(tmpdir(), 'streambus-'));
+    const [pem, file] = [join(directory.path, 'a.pem'), join(directory.path, 'a.p12')];
+    writeFileSync(pem, issued.privateKey + issued.certificate, { mode: 0o600 });
+    const { status } = spawnSync('openssl', [
+      'pkcs12',
+      '-export',
+      '-in',
+      pem,
+      '-out',
+      file,
+      '-passout',
+      'pass:secret',
+      ...options,
+    ]);
+    expect(status).toBe(0);
+    expect(await readKeyStore(readFileSync(file), { password: 'secret' })).toEqual(whole);
+    if (options.includes('NONE')) return;
+    const wrong = readKeyStore(readFileSync(file), { password: 'x' });
+    await expect(wrong).rejects.toMatchObject({ code: 'CREDENTIALS_WRONG_PASSWORD' });
   });
 });
 

@@ -1,5 +1,5 @@
 import { freePort } from '@streambus/runtime/node';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { nodePorts } from '../connection/node-ports.ts';
 import { createCluster } from '../index.ts';
 import type { Admin } from './admin.ts';
@@ -60,8 +60,7 @@ it.each<[keyof Admin, unknown[], string]>([
 });
 
 it('warns of an unknown option of createTopic, and continues', async () => {
-  const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => emitWarning.mockRestore());
+  using emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   await expect(call('createTopic', ['orders', { numPartitions: 4 }])).rejects.toMatchObject({ code: 'CLIENT_CLOSED' });
   expect(emitWarning.mock.calls).toMatchObject([
     [expect.stringContaining('numPartitions'), 'StreamBusWarning', 'SB_UNKNOWN_OPTION'],

@@ -595,8 +595,7 @@ it('does not blame an Avro record for a latest version that cannot be parsed', a
 });
 
 it('warns of a missing registry, and fails only when the codec is used', async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
+  using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   const codec = fromSubject({ registry: undefined as never });
   expect(warn.mock.calls).toEqual([
     [expect.stringMatching(/^registry of .* missing.* strict/), 'StreamBusWarning', 'SB_REGISTRY_MISSING'],

@@ -105,8 +105,7 @@ it.each([
   [false, 'b?: string', 0],
   [undefined, 'b?: string', 1],
 ])('with requireDefaults %s, a required JSON property with a default is %s', (requireDefaults, expected, warnings) => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
+  using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   const schema = parseSchema('JSON', '{"required":["b"],"properties":{"b":{"type":"string","default":""}}}');
   schema.formatTypes('Value');
   expect(warn).not.toHaveBeenCalled();

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempDisposableSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -25,22 +25,18 @@ describe('npm run changeset -- version', () => {
 
   /** Releases a copy of the manifests, checks the result against the repository's rules, and returns the released packages. */
   function rehearse(changesets: Readonly<Record<string, string>>): Record<string, Released> {
-    const copy = mkdtempSync(join(tmpdir(), 'release-'));
-    try {
-      const manifests = repository.packages.map(({ directory }) => `${directory}/package.json`);
-      for (const file of ['package.json', 'pnpm-workspace.yaml', '.changeset/config.json', ...manifests]) {
-        cpSync(join(root, file), join(copy, file));
-      }
-      for (const [name, text] of Object.entries(changesets)) writeFileSync(join(copy, '.changeset', name), text);
-      const script = `${repository.rootManifest.scripts?.['changeset']}`.split(' ').slice(-1);
-      const args = [...script.map((file) => join(root, file)), 'version'];
-      const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: copy, encoding: 'utf8' });
-      if (status !== 0) throw new Error(stdout + stderr);
-      expect(readdirSync(join(copy, '.changeset'))).toEqual(['config.json']);
-      return checkRelease(copy);
-    } finally {
-      rmSync(copy, { recursive: true });
+    using copy = mkdtempDisposableSync(join(tmpdir(), 'release-'));
+    const manifests = repository.packages.map(({ directory }) => `${directory}/package.json`);
+    for (const file of ['package.json', 'pnpm-workspace.yaml', '.changeset/config.json', ...manifests]) {
+      cpSync(join(root, file), join(copy.path, file));
     }
+    for (const [name, text] of Object.entries(changesets)) writeFileSync(join(copy.path, '.changeset', name), text);
+    const script = `${repository.rootManifest.scripts?.['changeset']}`.split(' ').slice(-1);
+    const args = [...script.map((file) => join(root, file)), 'version'];
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: copy.path, encoding: 'utf8' });
+    if (status !== 0) throw new Error(stdout + stderr);
+    expect(readdirSync(join(copy.path, '.changeset'))).toEqual(['config.json']);
+    return checkRelease(copy.path);
   }
 
   function checkRelease(copy: string): Record<string, Released> {

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -26,25 +26,21 @@ it.concurrent.each([
     /worker \d+: in a call of the system\n +child process: sleep 60\n/,
   ],
 ])('a run ends when a test file %s, and shows where', async (_, source, place) => {
-  const directory = mkdtempSync(join(tmpdir(), 'streambus-stuck-'));
-  try {
-    writeFileSync(join(directory, 'stuck.test.mjs'), source);
-    writeFileSync(
-      join(directory, 'vitest.config.mjs'),
-      "export default { test: { include: ['*.test.mjs'], globals: true } };",
-    );
-    let limitMs = 4000;
-    let run = await runStuck(directory, limitMs);
-    // A busy machine may not have come to that place yet.
-    for (; !place.test(run.output) && limitMs < 60_000; run = await runStuck(directory, limitMs)) limitMs *= 2;
-    expect(run.output).toMatch(
-      new RegExp(`^Nothing has happened for ${limitMs / 1000} s\\. Stuck: stuck\\.test\\.mjs$`, 'm'),
-    );
-    expect(run.output).toMatch(place);
-    expect(run.code).toBe(1);
-  } finally {
-    rmSync(directory, { recursive: true });
-  }
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'streambus-stuck-'));
+  writeFileSync(join(directory.path, 'stuck.test.mjs'), source);
+  writeFileSync(
+    join(directory.path, 'vitest.config.mjs'),
+    "export default { test: { include: ['*.test.mjs'], globals: true } };",
+  );
+  let limitMs = 4000;
+  let run = await runStuck(directory.path, limitMs);
+  // A busy machine may not have come to that place yet.
+  for (; !place.test(run.output) && limitMs < 60_000; run = await runStuck(directory.path, limitMs)) limitMs *= 2;
+  expect(run.output).toMatch(
+    new RegExp(`^Nothing has happened for ${limitMs / 1000} s\\. Stuck: stuck\\.test\\.mjs$`, 'm'),
+  );
+  expect(run.output).toMatch(place);
+  expect(run.code).toBe(1);
 });
 
 it('a stuck file ends only its own worker', async () => {

@@ -132,16 +132,12 @@ it('fails to copy from a state without topics', async () => {
   using directory = makeDirectory();
   const backup = join(directory.path, 'backup');
   mkdirSync(backup);
-  const broker = await start(join(directory.path, 'data'), { backupLocation: `file:${backup}` });
-  try {
-    await expect.poll(() => runCommand(['backup', 'verify', '--from', `file:${backup}`])).toMatchObject({ code: 0 });
-    expect(await runCommand(['restore', '--from', `file:${backup}`, '--bootstrap', broker.bootstrap])).toMatchObject({
-      code: 1,
-      stderr: expect.stringContaining('had no topics to copy'),
-    });
-  } finally {
-    await broker.close();
-  }
+  await using broker = await start(join(directory.path, 'data'), { backupLocation: `file:${backup}` });
+  await expect.poll(() => runCommand(['backup', 'verify', '--from', `file:${backup}`])).toMatchObject({ code: 0 });
+  expect(await runCommand(['restore', '--from', `file:${backup}`, '--bootstrap', broker.bootstrap])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('had no topics to copy'),
+  });
 });
 
 it.skipIf(process.platform === 'win32')(
@@ -159,14 +155,10 @@ it.skipIf(process.platform === 'win32')(
     rmSync(directory, { recursive: true });
     symlinkSync(directory, directory);
 
-    const second = await start(data, { backupLocation: `file:${backup}` });
-    try {
-      const problem = async () => (await second.client.call(describeBackup, 0, {})).problem;
-      await expect.poll(problem).not.toEqual(expect.stringContaining('is still checking the location'));
-      expect(await problem()).toBe('cannot save partitions whose logs are not open: orders-0');
-    } finally {
-      await second.close();
-    }
+    await using second = await start(data, { backupLocation: `file:${backup}` });
+    const problem = async () => (await second.client.call(describeBackup, 0, {})).problem;
+    await expect.poll(problem).not.toEqual(expect.stringContaining('is still checking the location'));
+    expect(await problem()).toBe('cannot save partitions whose logs are not open: orders-0');
   },
 );
 
@@ -199,11 +191,7 @@ it.skipIf(process.platform === 'win32')(
     expect([modesOf(true), modesOf(false)]).toEqual([0o777, 0o644].map((mode) => new Set([mode & ~process.umask()])));
 
     expect(await runCommand(['restore', '--from', backupLocation, '--data-dir', restored])).toMatchObject({ code: 0 });
-    const copy = await start(restored);
-    try {
-      expect(await valuesFrom(copy.client, 'orders')).toEqual(['a']);
-    } finally {
-      await copy.close();
-    }
+    await using copy = await start(restored);
+    expect(await valuesFrom(copy.client, 'orders')).toEqual(['a']);
   },
 );

@@ -50,8 +50,7 @@ it.each([
   const { broker, sentRuns } = await pausedSchedule();
   await using client = await connectClient(broker.bootstrap);
   const transport: AdminTransport = { call: (_target, api, request) => client.call(api, 0, request as never) };
-  const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => emitWarning.mockRestore());
+  using emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   vi.stubEnv('STREAMBUS_UPGRADE_NOTICES', '1');
   onTestFinished(() => void vi.unstubAllEnvs());
   await resumeSchedule(transport, 'invoices/daily', options);
