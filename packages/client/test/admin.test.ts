@@ -319,7 +319,7 @@ it('deletes a group although the response is lost', async () => {
 it('deletes a group whose coordinator moves after its write, and still refuses an unknown one', async () => {
   await cluster.admin.setGroupOffsets('moved', [{ topic: await filled('moved-group'), partition: 0, offset: 1 }]);
   let attempts = 0;
-  const results = [{ groupId: 'moved', errorCode: errorCodes.NOT_COORDINATOR }];
+  const results = [{ groupId: 'moved', errorCode: errorCodes.NOT_COORDINATOR, errorMessage: null }];
   const { admin } = connectThrough(
     new Interceptor().on(apis.deleteGroups, (response) => (attempts++ % 2 === 0 ? { ...response, results } : response)),
   );
