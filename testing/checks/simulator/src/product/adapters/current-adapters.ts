@@ -50,6 +50,8 @@ export const replacements = {
     bytes: (length) => ports().random().bytes(length),
   } satisfies Random,
   createNodeNetwork: (): Network => ports().network(),
+  /** Workers send it, so the length of a real host name or pid would change the timing of a seed. */
+  processName: (): string => 'simulated:1',
   /** Commands try TLS to explain why a connection was closed. */
   secureClientConnection: async (connection: Connection): Promise<never> => {
     connection.destroy();

@@ -9,6 +9,7 @@ const files: Readonly<Record<keyof typeof replacements, string>> = {
   nodeClock: 'packages/runtime/src/node/node-clock.ts',
   nodeRandom: 'packages/runtime/src/node/node-random.ts',
   createNodeNetwork: 'packages/runtime/src/node/node-network.ts',
+  processName: 'packages/runtime/src/node/process-name.ts',
   secureClientConnection: 'packages/runtime/src/node/client-tls.ts',
   openObjectStore: 'packages/object-store/src/opening/open-store.ts',
   SchemaPool: 'internal/services/registry/src/schemas/schema-pool.ts',
