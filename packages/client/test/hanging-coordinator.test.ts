@@ -1,4 +1,4 @@
-import { apis } from '@streambus/kafka';
+import { apis, errorCodes } from '@streambus/kafka';
 import { silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryNetwork, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
@@ -37,6 +37,14 @@ it('commits a transaction at the next coordinator within seconds when one hangs'
   });
   await clock.until(committed);
   expect(clock.monotonicMs()).toBeLessThan(5000);
+  expect(second.requests.map(({ api }) => api)).toContain(apis.endTxn.name);
+});
+
+it('commits at the next coordinator when the former one does not know the transaction', async () => {
+  const { clock, first, second, ports, replace } = await startTwo();
+  const cluster = createCluster(`${second.address.host}:${second.address.port}`, {}, ports);
+  first.override(apis.endTxn, () => ({ throttleTimeMs: 0, errorCode: errorCodes.INVALID_TXN_STATE }));
+  await clock.until(cluster.transaction('shipping', ({ send }) => send('orders', { value: 'a' }).then(replace)));
   expect(second.requests.map(({ api }) => api)).toContain(apis.endTxn.name);
 });
 

@@ -182,3 +182,25 @@ it.for(['before', 'after'])('is not current if its leader is cut off %s it is op
   await Promise.all([caughtUp, table.catchUp()]);
   expect(table.status().isHealthy).toBe(true);
 });
+
+it('is not made current by the end of a leader that has been replaced', async () => {
+  const [prices, broker, clock] = [await createPrices(), new Interceptor(), createSkippingClock()];
+  const cluster = real.connect({ metadataMaxAgeMs: 600_000 }, { dial: broker.dial, clock, logger: silentLogger });
+  const table = await cluster.table(prices, { maxAgeMs: 600_000 });
+  clock.skip(3000);
+  for (const value of ['1', '2', '3']) {
+    await real.connect().send(prices, { key: 'tea', value });
+    await expect.poll(() => table.get('tea'), { interval: 5 }).toBe(value);
+  }
+  broker.on(apis.metadata, (response) => {
+    for (const { partitions } of response.topics) Object.assign(partitions[0] ?? {}, { leaderEpoch: 9 });
+    return response;
+  });
+  const probed = Promise.withResolvers<void>();
+  broker.on(apis.listOffsets, () => {
+    probed.resolve();
+    return forever();
+  });
+  await Promise.race([table.catchUp(), probed.promise]);
+  expect(table.status().ageMs).toBeGreaterThanOrEqual(3000);
+});

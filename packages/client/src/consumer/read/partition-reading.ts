@@ -77,8 +77,13 @@ export class PartitionReading implements RecordSource {
   get completeAtMs(): number {
     if (this.#compared === undefined || !this.#ends?.areReached) return Number.NEGATIVE_INFINITY;
     let { atMs } = this.#compared;
-    for (const partition of this.#partitions.keys())
-      atMs = Math.min(atMs, this.#passed.get(partition)?.atMs ?? Number.NEGATIVE_INFINITY);
+    for (const partition of this.#partitions.keys()) {
+      const passed = this.#passed.get(partition);
+      const epoch = this.#link.view.leaderOf(this.#topic.name, partition)?.epoch ?? -1;
+      // A replaced leader may have reported its end when its successor already had more records.
+      const isProof = passed !== undefined && (passed.leaderEpoch ?? epoch) >= epoch;
+      atMs = Math.min(atMs, isProof ? passed.atMs : Number.NEGATIVE_INFINITY);
+    }
     return this.#ends.areConfirmed ? Math.max(atMs, this.#beganMs) : atMs;
   }
 

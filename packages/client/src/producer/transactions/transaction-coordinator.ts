@@ -105,6 +105,9 @@ export class TransactionCoordinator {
     const attempt = async (what: string): Promise<ProducerIdentity> => {
       const limits = this.#isImplicit ? {} : { maxVersion: lastExplicitEnd };
       const response = await this.#link.call(this.#target, apis.endTxn, request, limits);
+      // A coordinator that has not heard of its successor does not know a transaction that brokers have begun there.
+      if (response.errorCode === errorCodes.INVALID_TXN_STATE && (await this.#hasMoved().catch(fallbackTo(false))))
+        throw new ClientError('CLIENT_REFUSED', `cannot ${what}: its coordinator has moved`, { retriable: true });
       requireSuccess(what, this.transactionalId, response.errorCode);
       if (response.producerId < 0) return producer;
       return { producerId: response.producerId, producerEpoch: response.producerEpoch };
@@ -137,6 +140,12 @@ export class TransactionCoordinator {
       if (response?.transactionStates[0]?.transactionState !== 'PrepareCommit') return;
       await delay(clock, backoffMs(polls, markerWait));
     }
+  }
+
+  async #hasMoved(): Promise<boolean> {
+    const { address } = await this.#link.connect(this.#target);
+    this.#link.forgetCoordinator('transaction', this.transactionalId);
+    return (await this.#link.connect(this.#target)).address !== address;
   }
 
   #retry<T>(what: string, attempt: (what: string) => Promise<T>, signal?: AbortSignal): Promise<T> {
