@@ -65,10 +65,10 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
     const traceOf = (work: () => Promise<unknown>) =>
       tracer.startActiveSpan('request', (span) => work().then(() => span.spanContext().traceId));
     async function tracesIn(name: string): Promise<(string | undefined)[]> {
-      const traces = [];
-      for await (const record of cluster.read(name, { until: 'end' }))
-        traces.push(record.header('traceparent')?.split('-')[1]);
-      return traces;
+      return await Array.fromAsync(
+        cluster.read(name, { until: 'end' }),
+        (record) => record.header('traceparent')?.split('-')[1],
+      );
     }
     await using cluster = connect(broker.bootstrap, { openTelemetry });
     const plain = createOutbox({ table: 'traced' });

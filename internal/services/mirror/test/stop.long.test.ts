@@ -31,9 +31,7 @@ async function mirrored(topicSettings = {}, mirrorSettings = {}) {
 
 async function committedValues(bootstrap: string, topic: string): Promise<readonly string[]> {
   await using client = connect(bootstrap);
-  const values: string[] = [];
-  for await (const { value } of client.read(topic, { until: 'end' })) values.push(String(value));
-  return values;
+  return await Array.fromAsync(client.read(topic, { until: 'end' }), ({ value }) => String(value));
 }
 
 async function deleteRecords(name: string, offset: number): Promise<void> {

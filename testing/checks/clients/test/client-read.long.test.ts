@@ -9,9 +9,7 @@ beforeAll(async () => {
 afterAll(() => broker.close());
 
 async function readAll(cluster: Cluster, name: string, options: ReadOptions = {}): Promise<string[]> {
-  const values: string[] = [];
-  for await (const { value } of cluster.read(name, { until: 'end', ...options })) values.push(String(value));
-  return values;
+  return await Array.fromAsync(cluster.read(name, { until: 'end', ...options }), ({ value }) => String(value));
 }
 
 const numbers = (from: number, to: number) => Array.from({ length: to - from }, (_, at) => `${from + at}`);

@@ -14,9 +14,7 @@ const delayMs = 150;
 
 async function committedValues(bootstrap: string, topic: string): Promise<readonly string[]> {
   await using client = connect(bootstrap);
-  const values: string[] = [];
-  for await (const { value } of client.read(topic, { until: 'end' })) values.push(String(value));
-  return values;
+  return await Array.fromAsync(client.read(topic, { until: 'end' }), ({ value }) => String(value));
 }
 
 it('a mirror stops with round trips of 300 ms, and a new leader commits what the lost source committed', async () => {
