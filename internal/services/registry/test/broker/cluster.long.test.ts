@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { apis } from '@streambus/kafka';
@@ -113,17 +113,13 @@ describe('the schema registry of three brokers', () => {
 });
 
 it('has its schemas after a restart', async () => {
-  const dir = await mkdtemp(join(tmpdir(), 'streambus-schemas-'));
-  try {
-    const first = await startBroker({ storage: { dir } });
-    const body = JSON.stringify({ schema: '"string"' });
-    const headers = { 'content-type': mediaType };
-    await fetch(`${first.registryUrl}/subjects/kept/versions`, { method: 'POST', headers, body });
-    await first.close();
-    await using second = await startBroker({ storage: { dir } });
-    const response = await fetch(`${second.registryUrl}/subjects/kept/versions/latest`);
-    expect(await response.json()).toMatchObject({ subject: 'kept', version: 1, id: 1 });
-  } finally {
-    await rm(dir, { recursive: true });
-  }
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'streambus-schemas-'));
+  const first = await startBroker({ storage: { dir: directory.path } });
+  const body = JSON.stringify({ schema: '"string"' });
+  const headers = { 'content-type': mediaType };
+  await fetch(`${first.registryUrl}/subjects/kept/versions`, { method: 'POST', headers, body });
+  await first.close();
+  await using second = await startBroker({ storage: { dir: directory.path } });
+  const response = await fetch(`${second.registryUrl}/subjects/kept/versions/latest`);
+  expect(await response.json()).toMatchObject({ subject: 'kept', version: 1, id: 1 });
 });
