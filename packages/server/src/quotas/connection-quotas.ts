@@ -44,10 +44,13 @@ export class ConnectionQuotas {
     if (waitMs <= 0 || readableAtMs <= this.#readableAtMs) return;
     this.#readableAtMs = readableAtMs;
     this.#timer?.cancel();
-    this.#timer = this.#clock.setTimer(waitMs, () => {
-      this.#timer = undefined;
-      this.#onReadable();
-    });
+    // Node's timers can fire a millisecond early, and the next fetch would be empty again.
+    const check = (): void => {
+      const leftMs = Math.ceil(readableAtMs - this.#clock.monotonicMs());
+      this.#timer = leftMs > 0 ? this.#clock.setTimer(leftMs, check) : undefined;
+      if (leftMs <= 0) this.#onReadable();
+    };
+    this.#timer = this.#clock.setTimer(waitMs, check);
   }
 
   close(): void {
