@@ -67,3 +67,9 @@ it('an unknown outcome is an error, and is not submitted again', async () => {
   await expect(submitEach(parts, [allocate])).rejects.toMatchObject({ code: 'METADATA_OUTCOME_UNKNOWN' });
   expect(parts.proposer.submittedAtMs).toHaveLength(1);
 });
+
+it('returns the refusal of a single command without asking the controller again', async () => {
+  const parts = setUp();
+  vi.spyOn(parts.store, 'read').mockRejectedValue(new Error('no controller'));
+  expect(await submitEach(parts, [remove('a')])).toMatchObject([{ code: 'UNKNOWN_TOPIC' }]);
+});

@@ -66,6 +66,7 @@ export async function answersToEach(
       }
       const { commandIndex, ...refusal } = outcome.refusal;
       record(commandIndex ?? 0, { status: 'refused', refusal });
+      if (left.length === 1) break;
       // Find all other commands that would be refused now, so that the rest needs one more log entry and not one for
       // each of them.
       const state = await store.read({ ...call, barrier: true });
