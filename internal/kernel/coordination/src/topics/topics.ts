@@ -49,10 +49,26 @@ export function createTopics({ config, store, partitions, random }: TopicsDepend
   // Names of topics that are created at the same time may collide, as in Kafka.
   const refuseName = (name: string): void => refuseCollision(name, store.state.topics);
 
+  // No client needs the replicas of a broker that has handed everything over, and its disk may take long to open them.
+  const waiting = new Set<() => void>();
+  const endWaitsIfDemoted = (): void => {
+    const { brokers, brokerLoads } = store.state;
+    const leadsNothing = brokerLoads.get(config.nodeId)?.leaderCount === 0;
+    if (leadsNothing && brokers.get(config.nodeId)?.demotion) for (const end of waiting) end();
+  };
+  store.subscribe(endWaitsIfDemoted, { isFromNow: true });
+
+  const usable = async (name: string): Promise<void> => {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    waiting.add(resolve);
+    endWaitsIfDemoted();
+    await Promise.race([partitions.settled(name), promise]).finally(() => waiting.delete(resolve));
+  };
+
   const create: Topics['create'] = async (topic, call) => {
     refuseName(topic.name);
     const created = await store.createTopic({ ...topic, topicId: randomUuid(random) }, call);
-    await partitions.settled(topic.name);
+    await usable(topic.name);
     return created;
   };
 
@@ -66,7 +82,7 @@ export function createTopics({ config, store, partitions, random }: TopicsDepend
     } catch (thrown) {
       // Another request has created it meanwhile.
       if (!(thrown instanceof MetadataError) || thrown.code !== 'TOPIC_EXISTS') throw thrown;
-      await partitions.settled(name);
+      await usable(name);
     }
   };
 
@@ -96,7 +112,7 @@ export function createTopics({ config, store, partitions, random }: TopicsDepend
     },
     async addPartitions(fields, call) {
       await store.addPartitions(fields, call);
-      await partitions.settled(fields.name);
+      await usable(fields.name);
     },
     async delete(fields, call) {
       await store.deleteTopic(fields, call);
