@@ -42,6 +42,8 @@ export interface AcquiredPartition {
 /** A partition of the session that can be read. */
 interface Acquired extends AcquiredPartition {
   readonly share: SharedPartition;
+  /** Whether it had nothing to load. Records that arrive while other partitions are loaded wake no fetch. */
+  readonly wasEmpty: boolean;
 }
 
 interface Pass {
@@ -95,8 +97,8 @@ export async function acquireForMember(
       return [...pass.readable, ...pass.failed];
     }
     // Markers and records of aborted transactions are not delivered, and a group may have been started again.
-    const hasChanged = ({ share }: Acquired, index: number): boolean =>
-      share.isOver || share.deliveries.nextOffset !== before[index];
+    const hasChanged = ({ share, wasEmpty }: Acquired, index: number): boolean =>
+      share.isOver || share.deliveries.nextOffset !== before[index] || (wasEmpty && share.hasRecords);
     if (pass.readable.some(hasChanged)) continue;
     hurry ??= hurrySignal(context);
     const shares = pass.readable.map(({ share }) => share);
@@ -185,12 +187,13 @@ async function load(
       continue;
     }
     resumeLeases(services, session, partition, share);
+    const wasEmpty = !share.hasRecords;
     const loading: ErrorName | Promise<ErrorName> =
       request.maxRecords <= 0 ? 'NONE' : share.loadNext(request.maxRecords, isRemoteLate);
     const error = loading instanceof Promise ? await loading : loading;
     isRemoteLate ||= loading instanceof Promise && share.isLate === true;
     if (error !== 'NONE') fail(error);
-    else readable.push({ partition, topic, share, error, records: [], acquired: [] });
+    else readable.push({ partition, topic, share, wasEmpty, error, records: [], acquired: [] });
   }
   return { readable, failed };
 }
