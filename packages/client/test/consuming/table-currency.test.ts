@@ -183,7 +183,10 @@ it.for(['before', 'after'])('is not current if its leader is cut off %s it is op
   expect(table.status().isHealthy).toBe(true);
 });
 
-it('is not made current by the end of a leader that has been replaced', async () => {
+it.for([
+  ['has been replaced', { leaderEpoch: 9 }],
+  ['may have been replaced', { replicaNodes: [1, 2] }],
+])('is not made current by the end of a leader that %s', async ([, change]) => {
   const [prices, broker, clock] = [await createPrices(), new Interceptor(), createSkippingClock()];
   const cluster = real.connect({ metadataMaxAgeMs: 600_000 }, { dial: broker.dial, clock, logger: silentLogger });
   const table = await cluster.table(prices, { maxAgeMs: 600_000 });
@@ -193,7 +196,7 @@ it('is not made current by the end of a leader that has been replaced', async ()
     await expect.poll(() => table.get('tea'), { interval: 5 }).toBe(value);
   }
   broker.on(apis.metadata, (response) => {
-    for (const { partitions } of response.topics) Object.assign(partitions[0] ?? {}, { leaderEpoch: 9 });
+    for (const { partitions } of response.topics) Object.assign(partitions[0] ?? {}, change);
     return response;
   });
   const probed = Promise.withResolvers<void>();

@@ -27,6 +27,9 @@ export interface ProgressListener {
 /** A probe is not worth longer retries, because fetches report the ends too. */
 const probeTimeoutMs = 5000;
 
+/** For so long a leader may not know that it was replaced: the default of `broker.session.timeout.ms`. */
+const leaseMs = 3000;
+
 /** Reads partitions of a topic without a group. */
 export class PartitionReading implements RecordSource {
   readonly limitCodec: LimitCodec;
@@ -46,6 +49,8 @@ export class PartitionReading implements RecordSource {
   #compared: { version: number; atMs: number } | undefined;
   #probes: 'none' | 'running' | 'queued' = 'none';
   #hasProbeFailed = false;
+  /** When the last successful probe began. Unlike a fetch, it makes each leader check that it still leads. */
+  #probedAtMs = Number.NEGATIVE_INFINITY;
   readonly #closed = Promise.withResolvers<void>();
   #isClosed = false;
   /** The reason why it closed before it reached `until`, unless the application has called `close`. */
@@ -77,14 +82,17 @@ export class PartitionReading implements RecordSource {
   get completeAtMs(): number {
     if (this.#compared === undefined || !this.#ends?.areReached) return Number.NEGATIVE_INFINITY;
     let { atMs } = this.#compared;
-    for (const partition of this.#partitions.keys()) {
-      const passed = this.#passed.get(partition);
-      const epoch = this.#link.view.leaderOf(this.#topic.name, partition)?.epoch ?? -1;
-      // A replaced leader may have reported its end when its successor already had more records.
-      const isProof = passed !== undefined && (passed.leaderEpoch ?? epoch) >= epoch;
-      atMs = Math.min(atMs, isProof ? passed.atMs : Number.NEGATIVE_INFINITY);
-    }
+    for (const partition of this.#partitions.keys()) atMs = Math.min(atMs, this.#completeAtMsOf(partition));
     return this.#ends.areConfirmed ? Math.max(atMs, this.#beganMs) : atMs;
+  }
+
+  /** A replaced leader may have reported its end when its successor already had more records. */
+  #completeAtMsOf(partition: number): number {
+    const passed = this.#passed.get(partition);
+    const { leaderEpoch = -1, replicas } = this.#link.view.topic(this.#topic.name)?.partitions[partition] ?? {};
+    if (passed === undefined || (passed.leaderEpoch ?? leaderEpoch) < leaderEpoch) return Number.NEGATIVE_INFINITY;
+    if (replicas?.length === 1) return passed.atMs;
+    return Math.min(passed.atMs, Math.max(this.#probedAtMs, passed.atMs - leaseMs));
   }
 
   /** With a listener: between which times of the monotonic clock the last delivered record was committed. */
@@ -313,6 +321,7 @@ export class PartitionReading implements RecordSource {
     const topic = view.topic(name);
     const indexes = topic?.partitions.map(({ index }) => index) ?? [];
     const ends = await findEnds(this.#link, name, indexes, 0, probeTimeoutMs, { wantsConfirmation: true });
+    this.#probedAtMs = atMs;
     for (const [index, offset] of ends) {
       const source = this.#partitions.get(index);
       const leaderEpoch = view.leaderOf(name, index)?.epoch;
