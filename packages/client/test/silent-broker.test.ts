@@ -112,6 +112,18 @@ it('learns of a demotion from a slow response, although its calls need no metada
   expect((await clock.until(link.connect('controller'))).address).not.toBe(formatAddress(victim.address));
 });
 
+it('learns of a demotion without a slow response, and replaces its leaders and coordinators', async () => {
+  const { clock, link, victim, state } = await start();
+  const findCoordinator = async () => (await clock.until(link.connect({ coordinator: 'group', key: 'g' }))).address;
+  await clock.until(link.follow(['orders'], false));
+  expect(await findCoordinator()).toBe(formatAddress(victim.address));
+  state.victim = 'demoted';
+  for (let round = 0; round < 6; round++)
+    await Promise.all([link.call('any', apis.listGroups, {}), clock.advance(1000)]);
+  expect(link.view.leaderOf('orders', 0)?.id).toBe(2);
+  expect(await findCoordinator()).not.toBe(formatAddress(victim.address));
+});
+
 it('names the remedy when attempts to connect time out', async () => {
   const { clock, cluster, victim } = await start({ timeoutMs: 12_000 });
   await clock.until(send(cluster, 'a'));

@@ -13,8 +13,8 @@ const noResponseMs = 1500;
 const maxBrokersToQuery = 5;
 /** How long others are preferred to a broker that has failed, was slower than another, or had stale metadata. */
 const avoidMs = 10_000;
-/** After a response that took this long, plus round trips, the client checks whether its broker was demoted. */
-const demotionCheck = { afterMs: 50, intervalMs: 2000 };
+/** An active client checks for demotions: sooner after a response that took `afterMs`, plus round trips. */
+const demotionCheck = { afterMs: 50, intervalMs: 2000, calmIntervalMs: 5000 };
 const hedged = { isHedged: true };
 
 /** Lower ranks are asked first. */
@@ -27,6 +27,8 @@ export interface AnyBrokerDependencies {
   readonly watch: BrokerWatch;
   /** Rejects for a connection that must not be used. */
   admit(connection: BrokerConnection): Promise<void> | undefined;
+  /** Called when a response shows a new demotion, which has outdated the known leaders and coordinators. */
+  onDemotion(address: string): void;
 }
 
 /** Routes the requests that any broker can handle, away from brokers that are silent, slow or outdated. */
@@ -37,10 +39,12 @@ export class AnyBroker {
   readonly #avoidedUntilMs = new Map<string, number>();
   #demoted: ReadonlySet<string> = new Set();
   #checkedAtMs = Number.NEGATIVE_INFINITY;
+  #listedAtMs: number;
 
   constructor(bootstrap: readonly SocketAddress[], dependencies: AnyBrokerDependencies) {
     this.bootstrap = bootstrap;
     this.#dependencies = dependencies;
+    this.#listedAtMs = dependencies.ports.clock.monotonicMs();
   }
 
   /** Whether there may be a broker besides this one. A single broker often has a second name as its bootstrap address. */
@@ -141,8 +145,8 @@ export class AnyBroker {
   /** A client whose calls need no metadata would otherwise never learn of a demotion, and return to that broker. */
   noteDuration({ address, roundTripMs }: BrokerConnection, sentAtMs: number): void {
     const nowMs = this.#dependencies.ports.clock.monotonicMs();
-    const avoidsSome = [...this.#avoidedUntilMs.values()].some((untilMs) => nowMs < untilMs);
-    if (!avoidsSome && nowMs - sentAtMs < demotionCheck.afterMs + 2 * roundTripMs) return;
+    const isCurrent = nowMs - this.#listedAtMs < demotionCheck.calmIntervalMs;
+    if (isCurrent && nowMs - sentAtMs < demotionCheck.afterMs + 2 * roundTripMs) return;
     if (nowMs - this.#checkedAtMs < demotionCheck.intervalMs || !this.hasOther(address)) return;
     this.#checkedAtMs = nowMs;
     this.call(apis.metadata, { topics: [] }).catch(fallbackTo(undefined));
@@ -156,7 +160,7 @@ export class AnyBroker {
 
   /** @returns false if the response may be outdated */
   #noteResponse(source: string, api: Api, response: object): boolean {
-    const { view } = this.#dependencies;
+    const { view, ports, onDemotion } = this.#dependencies;
     const metadata = api.key === apis.metadata.key ? (response as MetadataResponse) : undefined;
     // A client that only makes admin calls never refreshes its view, but needs other brokers to turn to.
     if (metadata !== undefined && view.brokers.size === 0) view.apply({ ...metadata, topics: [] });
@@ -169,9 +173,12 @@ export class AnyBroker {
     const listed = new Set(metadata.brokers.map(({ nodeId }) => nodeId));
     for (const [id, address] of view.brokers) if (!listed.has(id)) this.#avoid(formatAddress(address));
     this.#avoidedUntilMs.delete(source);
+    this.#listedAtMs = ports.clock.monotonicMs();
+    const before = this.#demoted;
     this.#demoted = new Set(
       metadata.brokers.filter(({ nodeId }) => metadata.demotedBrokers?.includes(nodeId)).map(formatAddress),
     );
+    for (const address of this.#demoted) if (!before.has(address)) onDemotion(address);
     return true;
   }
 

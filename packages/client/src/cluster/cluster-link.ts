@@ -103,6 +103,10 @@ export class ClusterLink {
       connections: this.#connections,
       watch: this.watch,
       admit: (connection) => this.admit?.(connection),
+      onDemotion: (demoted) => {
+        this.#coordinators.forgetAt((address) => formatAddress(address) === demoted);
+        void this.metadataAge.tryRefresh();
+      },
     });
     this.#metadata = new MetadataLoader(
       async (request) => {
@@ -147,7 +151,7 @@ export class ClusterLink {
     { connectionId = 'requests', ...limits }: CallOptions = {},
   ): Promise<ResponseOf<A>> {
     if (target === 'any' && hedgedApis.has(api.key)) return this.callAnyBroker(api, request, limits);
-    const isMoved = limits.isMoved ?? this.#isMovedFor(target);
+    const isMoved = limits.isMoved ?? this.isMovedFor(target);
     const connection = await this.connect(target, connectionId, isMoved);
     try {
       const sentAtMs = this.ports.clock.monotonicMs();
@@ -161,7 +165,7 @@ export class ClusterLink {
     }
   }
 
-  #isMovedFor(target: Target): IsMoved | undefined {
+  isMovedFor(target: Target): IsMoved | undefined {
     const { view } = this;
     if (target === 'any') {
       // A bootstrap address may be another name of the broker that has left.
@@ -179,7 +183,7 @@ export class ClusterLink {
   async connect(
     target: Target,
     connectionId: ConnectionId = 'requests',
-    isMoved: IsMoved | undefined = this.#isMovedFor(target),
+    isMoved: IsMoved | undefined = this.isMovedFor(target),
   ): Promise<BrokerConnection> {
     if (this.isClosed) throw closedError();
     if (target === 'any') {

@@ -104,9 +104,11 @@ export class TransactionCoordinator {
     let mayBeCommitted = false;
     const attempt = async (what: string): Promise<ProducerIdentity> => {
       const limits = this.#isImplicit ? {} : { maxVersion: lastExplicitEnd };
+      const { address } = await this.#link.connect(this.#target);
+      const hasMoved = async () => this.#link.isMovedFor(this.#target)?.(address);
       const response = await this.#link.call(this.#target, apis.endTxn, request, limits);
       // A coordinator that has not heard of its successor does not know a transaction that brokers have begun there.
-      if (response.errorCode === errorCodes.INVALID_TXN_STATE && (await this.#hasMoved().catch(fallbackTo(false))))
+      if (response.errorCode === errorCodes.INVALID_TXN_STATE && (await hasMoved().catch(fallbackTo(false))))
         throw new ClientError('CLIENT_REFUSED', `cannot ${what}: its coordinator has moved`, { retriable: true });
       requireSuccess(what, this.transactionalId, response.errorCode);
       if (response.producerId < 0) return producer;
@@ -140,12 +142,6 @@ export class TransactionCoordinator {
       if (response?.transactionStates[0]?.transactionState !== 'PrepareCommit') return;
       await delay(clock, backoffMs(polls, markerWait));
     }
-  }
-
-  async #hasMoved(): Promise<boolean> {
-    const { address } = await this.#link.connect(this.#target);
-    this.#link.forgetCoordinator('transaction', this.transactionalId);
-    return (await this.#link.connect(this.#target)).address !== address;
   }
 
   #retry<T>(what: string, attempt: (what: string) => Promise<T>, signal?: AbortSignal): Promise<T> {
