@@ -34,7 +34,7 @@ export {
   rethrowProgrammingError,
 } from './base/programming-errors.ts';
 export { isDate, isError, isPromise, isUint8Array } from './base/realms.ts';
-export { escapeCodeUnit, isJsonObject, isObject, joinBytes, lowerBound } from './base/values.ts';
+export { escapeCodeUnit, getOrSet, isJsonObject, isObject, joinBytes, lowerBound } from './base/values.ts';
 export { upgradeNotice, type WarningCode, wantsUpgradeNotices, warnOnce } from './base/warnings.ts';
 export {
   type Counter,

@@ -1,4 +1,5 @@
 import type { TransactionMarker } from '@streambus/kafka';
+import { getOrSet } from '@streambus/runtime';
 import type { OffsetEntry, OffsetKey } from '../records/offset-records.ts';
 import type { Group, GroupOffsets } from '../state/group.ts';
 import type { PartitionState } from '../state/partition-state.ts';
@@ -93,11 +94,7 @@ function replaceIn(
   { topic, partitionIndex }: KeyInGroup,
   entry: OffsetEntry,
 ): OffsetEntry | undefined {
-  let partitions = offsets.get(topic);
-  if (partitions === undefined) {
-    partitions = new Map();
-    offsets.set(topic, partitions);
-  }
+  const partitions = getOrSet(offsets, topic, () => new Map());
   const old = partitions.get(partitionIndex);
   partitions.set(partitionIndex, entry);
   state.liveBytes += offsetBytes(groupId, topic, entry) - offsetBytes(groupId, topic, old);

@@ -1,4 +1,5 @@
 import type { TransactionMarker } from '@streambus/kafka';
+import { getOrSet } from '@streambus/runtime';
 import type {
   OffsetsLog,
   OffsetsLogBatch,
@@ -112,12 +113,7 @@ class BatchesInMemory implements MemoryOffsetsLog {
   }
 
   #partition(partition: number): PartitionInMemory {
-    let log = this.#partitions.get(partition);
-    if (log === undefined) {
-      log = { batches: [], endOffset: 0 };
-      this.#partitions.set(partition, log);
-    }
-    return log;
+    return getOrSet(this.#partitions, partition, () => ({ batches: [], endOffset: 0 }));
   }
 }
 

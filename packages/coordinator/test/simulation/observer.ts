@@ -1,4 +1,4 @@
-import { assert } from '@streambus/runtime';
+import { assert, getOrSet } from '@streambus/runtime';
 import type { GroupErrorName } from '../../src/api/errors.ts';
 import type { ResponseEffect } from '../../src/state/effects.ts';
 import { type Assignment, type Client, groupId, partitionCount, topic } from './client.ts';
@@ -64,11 +64,7 @@ export class Observer {
   onSynced(client: Client, assignment: Assignment): void {
     const { generationId, memberId } = client;
     assert(assignment.generationId === generationId, () => `${memberId}: assignment of ${assignment.generationId}`);
-    let members = this.#assignments.get(generationId);
-    if (members === undefined) {
-      members = new Map();
-      this.#assignments.set(generationId, members);
-    }
+    const members = getOrSet(this.#assignments, generationId, () => new Map());
     const identity = this.#identity(memberId);
     const given = JSON.stringify(assignment.partitions);
     const known = members.get(identity) ?? given;

@@ -1,4 +1,4 @@
-import type { Clock, Random } from '@streambus/runtime';
+import { type Clock, getOrSet, type Random } from '@streambus/runtime';
 import type { SimulatedNetwork } from './simulated-network.ts';
 
 interface Connection {
@@ -77,11 +77,6 @@ export class SimulatedStreams {
 
   #between(one: number, other: number): Connection {
     const key = [one, other].sort((first, second) => first - second).join('-');
-    let connection = this.#connections.get(key);
-    if (connection === undefined) {
-      connection = { number: 0, knownTo: new Set([one, other]), lastArrivalMs: 0 };
-      this.#connections.set(key, connection);
-    }
-    return connection;
+    return getOrSet(this.#connections, key, () => ({ number: 0, knownTo: new Set([one, other]), lastArrivalMs: 0 }));
   }
 }

@@ -1,3 +1,4 @@
+import { getOrSet } from '@streambus/runtime';
 import { canonicalAddress } from '../quotas/address.ts';
 import type { AccessRule, Operation, ResourceType } from './access-rule.ts';
 import { allows, denies, type Verdict, verdictOf } from './operations.ts';
@@ -146,12 +147,4 @@ function verdictFor(hosts: readonly string[], found: Hosts | undefined): Verdict
   let verdict = 0;
   for (const host of hosts) verdict |= found.get(host) ?? 0;
   return verdict;
-}
-
-function getOrSet<Key, Value>(map: Map<Key, Value>, key: Key, make: () => Value): Value {
-  const known = map.get(key);
-  if (known !== undefined) return known;
-  const made = make();
-  map.set(key, made);
-  return made;
 }

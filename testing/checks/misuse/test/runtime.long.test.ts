@@ -79,7 +79,7 @@ await misuse('@streambus/runtime', {
       is.integer is.limit is.number is.oneOf is.arrayOf is.withMethods is.optional is.boolean.0 toError isDate isError isPromise isUint8Array manualPage fallbackTo fallbackTo()
       isProgrammingError declareMetric advancedTimeMs inMemory isFileRange formatAddress isAbsolutePath parentDirectory randomUuid
       assertJsonValue backoffMs formatExactly mayBeRounded parseExactly rawJson countedPartitions nameSome partitionKey tableCrc32c uvarintBytes
-      writeUvarint escapeCodeUnit isJsonObject isObject joinBytes lowerBound crc32c:nativeCrc32c silentLogger sortedMapFloor sortedMapOf sortedMapRange emptySortedMap()`,
+      writeUvarint escapeCodeUnit getOrSet isJsonObject isObject joinBytes lowerBound crc32c:nativeCrc32c silentLogger sortedMapFloor sortedMapOf sortedMapRange emptySortedMap()`,
     [reasons.brokerPart]: `defineOptions omitNulls warnOnce upgradeNotice wantsUpgradeNotices callSafely callListener inputError onProgrammingError reportIfProgrammingError
       rethrowProgrammingError createCounter() createHistogram createMeters advancedClock CallTracker ReadOnlyFile openToVerify
       Backoff ByteRate Closers() Listeners() PacedCalls SerialQueue() StepQueue createConnectionPair observeConnection copyMemory

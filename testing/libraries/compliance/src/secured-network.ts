@@ -1,12 +1,13 @@
-import type {
-  Connection,
-  ConnectOptions,
-  Deferred,
-  Listener,
-  Network,
-  SocketAddress,
-  Tls,
-  TlsCredentials,
+import {
+  type Connection,
+  type ConnectOptions,
+  type Deferred,
+  getOrSet,
+  type Listener,
+  type Network,
+  type SocketAddress,
+  type Tls,
+  type TlsCredentials,
 } from '@streambus/runtime';
 
 /** A network whose connections are secured ones, so that they can be held against the suite of the Network port. */
@@ -48,11 +49,6 @@ export class SecuredNetwork implements Network {
   }
 
   #acceptedAt(port: number): Deferred<void> {
-    let accepted = this.#accepted.get(port);
-    if (accepted === undefined) {
-      accepted = Promise.withResolvers();
-      this.#accepted.set(port, accepted);
-    }
-    return accepted;
+    return getOrSet(this.#accepted, port, () => Promise.withResolvers());
   }
 }

@@ -1,6 +1,6 @@
 import type { PeerRpc } from '@streambus/broker-api';
 import type { TransactionCoordinator } from '@streambus/coordinator';
-import { type Clock, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
+import { type Clock, getOrSet, type Logger, reportIfProgrammingError, toError } from '@streambus/runtime';
 import { CoordinatorRequests } from './coordinator-requests.ts';
 import { partitionKey, refuseAll, type TransactionCheck, type TransactionRefusals } from './transaction-check.ts';
 
@@ -66,11 +66,7 @@ export function createTransactionVerifier(dependencies: TransactionVerifierDepen
       const coordinator = dependencies.coordinatorOf(request.transactionalId);
       if (coordinator === undefined) return refuseAll(request, 'COORDINATOR_NOT_AVAILABLE');
       if (typeof coordinator !== 'number') return askHere(coordinator, request, signal);
-      let requests = byBroker.get(coordinator);
-      if (requests === undefined) {
-        requests = new CoordinatorRequests(coordinator, dependencies);
-        byBroker.set(coordinator, requests);
-      }
+      const requests = getOrSet(byBroker, coordinator, () => new CoordinatorRequests(coordinator, dependencies));
       const untilMs = dependencies.clock.monotonicMs() + markerWaitMs;
       let refusals = await requests.ask(request, signal);
       while (isWaiting(refusals) && !signal.aborted && dependencies.clock.monotonicMs() < untilMs)

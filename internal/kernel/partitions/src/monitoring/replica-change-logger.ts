@@ -1,4 +1,4 @@
-import type { Clock, Logger, Timer } from '@streambus/runtime';
+import { type Clock, getOrSet, type Logger, type Timer } from '@streambus/runtime';
 import type { LeaveReason, LeftReplica, ReplicaChange } from './replica-changes.ts';
 
 type Elected = Extract<ReplicaChange, { readonly kind: 'elected' }>;
@@ -58,11 +58,7 @@ export class ReplicaChangeLogger {
 
   #merge(change: ReplicaChange): void {
     const key = keyOf(change);
-    let entry = this.#entries.get(key);
-    if (entry === undefined) {
-      entry = { first: change, names: [], count: 0 };
-      this.#entries.set(key, entry);
-    }
+    const entry = getOrSet(this.#entries, key, () => ({ first: change, names: [], count: 0 }));
     entry.count += 1;
     if (entry.names.length < namedPartitions) entry.names.push(nameOf(change));
     this.#timer ??= this.#clock.setTimer(mergeMs, () => this.#flush());

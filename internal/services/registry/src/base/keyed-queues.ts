@@ -1,15 +1,11 @@
-import { SerialQueue } from '@streambus/runtime';
+import { getOrSet, SerialQueue } from '@streambus/runtime';
 
 /** Runs one task at a time for each key. */
 export class KeyedQueues {
   readonly #queues = new Map<string, { readonly queue: SerialQueue; waiting: number }>();
 
   async run<T>(key: string, task: () => Promise<T>): Promise<T> {
-    let entry = this.#queues.get(key);
-    if (entry === undefined) {
-      entry = { queue: new SerialQueue(), waiting: 0 };
-      this.#queues.set(key, entry);
-    }
+    const entry = getOrSet(this.#queues, key, () => ({ queue: new SerialQueue(), waiting: 0 }));
     entry.waiting++;
     try {
       return await entry.queue.run(task);

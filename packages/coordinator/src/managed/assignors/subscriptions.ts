@@ -1,3 +1,4 @@
+import { getOrSet } from '@streambus/runtime';
 import { compareStrings } from '../../state/group.ts';
 import type { AssignmentMember, PartitionsByTopic } from './assignor.ts';
 
@@ -46,11 +47,7 @@ function findSubscribers(members: readonly AssignmentMember[]): ReadonlyMap<stri
   for (const [topicIds, added] of sharing) {
     for (const topicId of new Set(topicIds)) {
       const before = found.get(topicId) ?? none;
-      let list = before.next.get(added);
-      if (list === undefined) {
-        list = { before, added, next: new Map(), all: undefined };
-        before.next.set(added, list);
-      }
+      const list = getOrSet(before.next, added, () => ({ before, added, next: new Map(), all: undefined }));
       found.set(topicId, list);
     }
   }

@@ -1,4 +1,4 @@
-import { assert } from '@streambus/runtime';
+import { assert, getOrSet } from '@streambus/runtime';
 import type { GroupErrorName } from '../../api/errors.ts';
 import type { GroupTopics } from '../../api/group-topics.ts';
 import type { OffsetsRecord } from '../../api/offsets-log.ts';
@@ -167,11 +167,7 @@ export class ConsumerGroup implements ConsumerState, ManagedGroup, PartitionOwne
 
   #take(member: ConsumerMember, owned: OwnedPartitions): void {
     for (const [topicId, partitions] of owned) {
-      let owners = this.#owners.get(topicId);
-      if (owners === undefined) {
-        owners = new Map();
-        this.#owners.set(topicId, owners);
-      }
+      const owners = getOrSet(this.#owners, topicId, () => new Map());
       for (const partition of partitions.keys()) owners.set(partition, member);
     }
   }

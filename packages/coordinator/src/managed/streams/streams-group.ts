@@ -1,4 +1,4 @@
-import { assert } from '@streambus/runtime';
+import { assert, getOrSet } from '@streambus/runtime';
 import type { GroupErrorName } from '../../api/errors.ts';
 import type { GroupTopics } from '../../api/group-topics.ts';
 import type { OffsetsRecord } from '../../api/offsets-log.ts';
@@ -278,11 +278,7 @@ export class TaskHolders {
 
   add(member: StreamsMember): void {
     for (const [role, subtopologyId, partition] of held(member)) {
-      let partitions = this.#holders.get(subtopologyId);
-      if (partitions === undefined) {
-        partitions = new Map();
-        this.#holders.set(subtopologyId, partitions);
-      }
+      const partitions = getOrSet(this.#holders, subtopologyId, () => new Map());
       const holders = partitions.get(partition);
       if (holders === undefined) partitions.set(partition, [{ member, role }]);
       else holders.push({ member, role });

@@ -1,4 +1,4 @@
-import { assert } from '@streambus/runtime';
+import { assert, getOrSet } from '@streambus/runtime';
 import type { DecisionMarker } from '../../../src/transactions/api/transaction-coordinator.ts';
 
 interface Producer {
@@ -73,11 +73,11 @@ export class SimulatedPartition {
   }
 
   #producer(producerId: number): Producer {
-    let producer = this.#producers.get(producerId);
-    if (producer === undefined) {
-      producer = { epoch: -1, coordinatorEpoch: -1, open: undefined, markers: 0 };
-      this.#producers.set(producerId, producer);
-    }
-    return producer;
+    return getOrSet(this.#producers, producerId, () => ({
+      epoch: -1,
+      coordinatorEpoch: -1,
+      open: undefined,
+      markers: 0,
+    }));
   }
 }

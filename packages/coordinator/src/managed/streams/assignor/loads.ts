@@ -1,3 +1,4 @@
+import { getOrSet } from '@streambus/runtime';
 import { popHeap, pushHeap } from '../../../state/heap.ts';
 import type { AssignorMember } from './assignor.ts';
 
@@ -25,11 +26,11 @@ export function createLoads(members: readonly AssignorMember[], tags: readonly s
   const sorted = [...members].sort((left, right) => (left.memberId < right.memberId ? -1 : 1));
   return sorted.map((member, order) => {
     const { processId, clientTags } = member;
-    let process = processes.get(processId);
-    if (process === undefined) {
-      process = { members: [], tagValues: tags.map((tag) => clientTags.get(tag)), taskCount: 0 };
-      processes.set(processId, process);
-    }
+    const process = getOrSet(processes, processId, () => ({
+      members: [],
+      tagValues: tags.map((tag) => clientTags.get(tag)),
+      taskCount: 0,
+    }));
     const load: MemberLoad = { member, order, process, active: [], standby: [] };
     process.members.push(load);
     return load;
