@@ -286,8 +286,7 @@ it('refuses an invalid option of a transaction', async () => {
 });
 
 it('names the version of Node if that is too old', () => {
-  const spy = vi.spyOn(process, 'versions', 'get').mockReturnValue({ ...process.versions, node: '20.19.0' });
-  onTestFinished(() => spy.mockRestore());
+  using _spy = vi.spyOn(process, 'versions', 'get').mockReturnValue({ ...process.versions, node: '20.19.0' });
   expect(() => connect('localhost:9092')).toThrow('needs Node 22 or later; this is 20.19.0');
 });
 

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { freePort } from '@streambus/runtime/node';
 import { isFull } from '@streambus/runtime/seeds';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { runAsProgram, runReadmeExample } from '../../../scripts/readme-example.ts';
 
 it('in the first example of README.md, one node gets the response of another', async () => {
@@ -29,8 +29,7 @@ if (isFull())
 
 if (isFull())
   it('its example under “Test your own transport” runs', async () => {
-    const log = vi.spyOn(console, 'log').mockReturnValue();
-    onTestFinished(() => log.mockRestore());
+    using log = vi.spyOn(console, 'log').mockReturnValue();
     await runReadmeExample(import.meta.url, undefined, 'Test your own transport');
     expect(log).toHaveBeenCalledWith('ok Stop: frees the address');
   });

@@ -1,5 +1,5 @@
 import { nodeClock } from '@streambus/runtime/node';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { createMemorySchemaLog } from '../src/index.ts';
 import { schemaRecord } from '../src/state/records.ts';
 import { startTestRegistry, toRequest } from './test-registry.ts';
@@ -24,8 +24,7 @@ describe('the texts that requests hold', () => {
     const log = createMemorySchemaLog(nodeClock, [
       schemaRecord({ subject: 'a', version: 1, schema: stored, isDeleted: false }),
     ]);
-    const now = vi.spyOn(nodeClock, 'monotonicMs').mockReturnValue(nodeClock.monotonicMs());
-    onTestFinished(() => now.mockRestore());
+    using _now = vi.spyOn(nodeClock, 'monotonicMs').mockReturnValue(nodeClock.monotonicMs());
     const { registry } = await startTestRegistry({ log, maxHeldCharacters: 250_000 });
     const written = Promise.withResolvers<void>();
     // A forwarded request does not wait for room.

@@ -1,5 +1,5 @@
 import { createSeededRandom } from '@streambus/runtime/testing';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { checkNewCron, checkSteps, isExtended, parseCron } from './cron.ts';
 
 /** The next times, as clocks in the zone show them with their distance from UTC. */
@@ -156,8 +156,7 @@ describe('a long expression', () => {
   });
 
   it('that is stored has the times of its short form, and finds them with the same work', () => {
-    const spy = vi.spyOn(Date.prototype, 'getUTCDay');
-    onTestFinished(() => spy.mockRestore());
+    using spy = vi.spyOn(Date.prototype, 'getUTCDay');
     const [short, long] = [1, 10_000].map((count) => {
       spy.mockClear();
       return { times: timesOf(`0 0 * * ${lastMondays(count)}`, 'UTC', '2026-01-01', 3), calls: spy.mock.calls.length };
@@ -167,8 +166,7 @@ describe('a long expression', () => {
 });
 
 it('computes fixed offsets without a formatter, which would stay in memory', () => {
-  const spy = vi.spyOn(Intl, 'DateTimeFormat');
-  onTestFinished(() => spy.mockRestore());
+  using spy = vi.spyOn(Intl, 'DateTimeFormat');
   const minutes = ['+05:30', '+0530', '-08', '\u221208:00', '-00:00', '+23:59'].map(
     (zone) => (parseCron('@daily', zone).next(0) ?? 0) / 60_000,
   );
