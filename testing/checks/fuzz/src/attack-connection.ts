@@ -1,4 +1,7 @@
+import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
+import { withDeadline } from '@streambus/runtime';
+import { nodeClock } from '@streambus/runtime/node';
 
 /** One connection of the attack. It counts the responses that come, and looks into none. */
 export class AttackConnection {
@@ -24,15 +27,10 @@ export class AttackConnection {
   }
 
   /** @param localAddress - of the client, so that ports do not run out */
-  static open(port: number, localAddress?: string): Promise<AttackConnection> {
-    return new Promise((resolve, reject) => {
-      const socket = connect({ host: '127.0.0.1', port, noDelay: true, ...(localAddress && { localAddress }) });
-      socket.once('error', reject);
-      socket.once('connect', () => {
-        socket.off('error', reject);
-        resolve(new AttackConnection(socket));
-      });
-    });
+  static async open(port: number, localAddress?: string): Promise<AttackConnection> {
+    const socket = connect({ host: '127.0.0.1', port, noDelay: true, ...(localAddress && { localAddress }) });
+    await once(socket, 'connect');
+    return new AttackConnection(socket);
   }
 
   get responses(): number {
@@ -50,19 +48,12 @@ export class AttackConnection {
 
   /** Resolves when so many responses have come in all, when the connection is over, or when the time is. */
   settle(responses: number, timeoutMs: number): Promise<void> {
-    return new Promise((resolve) => {
-      const look = (): void => {
-        if (this.#responses >= responses || this.#isClosed) done();
-      };
-      const done = (): void => {
-        clearTimeout(timer);
-        this.#wake = undefined;
-        resolve();
-      };
-      const timer = setTimeout(done, timeoutMs);
-      this.#wake = look;
-      look();
-    });
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#wake = () => {
+      if (this.#responses >= responses || this.#isClosed) resolve();
+    };
+    this.#wake();
+    return withDeadline(promise, { clock: nodeClock, timeoutMs });
   }
 
   /** Ends it: in order, by a reset, or without a word for what was asked. */

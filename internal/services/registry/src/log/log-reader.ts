@@ -8,6 +8,7 @@ import {
   reportIfProgrammingError,
   SerialQueue,
   toError,
+  withDeadline,
 } from '@streambus/runtime';
 import { roomInBudget } from '@streambus/settings';
 import { decodeJson } from '../base/long-json.ts';
@@ -187,16 +188,12 @@ export class LogReader {
   /** Resolves when all records before an offset are applied. @returns false if that takes too long */
   #applied(offset: number, waitMs: number = this.#timeoutMs): Promise<boolean> {
     if (this.#nextOffset >= offset) return Promise.resolve(true);
-    return new Promise((resolve) => {
-      const settle = (isApplied: boolean): void => {
-        timer.cancel();
-        this.#waiting.delete(waiting);
-        resolve(isApplied);
-      };
-      const waiting = { offset, settle };
-      const timer = this.#clock.setTimer(this.#stopped.signal.aborted ? 0 : waitMs, () => settle(false));
-      this.#waiting.add(waiting);
-    });
+    const { promise, resolve } = Promise.withResolvers<boolean>();
+    const waiting = { offset, settle: resolve };
+    this.#waiting.add(waiting);
+    return withDeadline(promise, { clock: this.#clock, timeoutMs: this.#stopped.signal.aborted ? 0 : waitMs })
+      .then((isApplied) => isApplied ?? false)
+      .finally(() => this.#waiting.delete(waiting));
   }
 
   async #read(): Promise<void> {

@@ -1,4 +1,4 @@
-import type { SocketAddress } from '@streambus/runtime';
+import { type SocketAddress, withDeadline } from '@streambus/runtime';
 import type { AnyChannel, Channel } from '../../api/channel.ts';
 import type { ChannelMetrics, PeerMetrics } from '../../api/metrics.ts';
 import type { NodeId, Peer, TransportOptions } from '../../api/options.ts';
@@ -100,7 +100,7 @@ export class ComplianceNode {
 export class ComplianceNetwork {
   readonly context: TransportComplianceContext;
   readonly #nodes: ComplianceNode[] = [];
-  readonly #wakers = new Set<() => void>();
+  #changed = Promise.withResolvers<void>();
 
   constructor(context: TransportComplianceContext) {
     this.context = context;
@@ -172,7 +172,7 @@ export class ComplianceNetwork {
     const endMs = clock.monotonicMs() + deadlineMs;
     while (!condition()) {
       check(clock.monotonicMs() < endMs, `after ${deadlineMs} ms it is not so that ${what}; ${this.#whatHappened()}`);
-      await this.#untilSomethingHappens();
+      await withDeadline(this.#changed.promise, { clock: this.context.clock, timeoutMs: lookEveryMs });
     }
   }
 
@@ -180,20 +180,9 @@ export class ComplianceNetwork {
     await Promise.all(this.#nodes.map(({ transport }) => transport.stop()));
   }
 
-  #untilSomethingHappens(): Promise<void> {
-    return new Promise((resolve) => {
-      const wake = (): void => {
-        timer.cancel();
-        this.#wakers.delete(wake);
-        resolve();
-      };
-      const timer = this.context.clock.setTimer(lookEveryMs, wake);
-      this.#wakers.add(wake);
-    });
-  }
-
   #wake(): void {
-    for (const wake of [...this.#wakers]) wake();
+    this.#changed.resolve();
+    this.#changed = Promise.withResolvers();
   }
 
   #whatHappened(): string {

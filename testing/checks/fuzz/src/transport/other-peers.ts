@@ -1,4 +1,7 @@
+import { once } from 'node:events';
 import { createServer, type Server } from 'node:net';
+import { withDeadline } from '@streambus/runtime';
+import { nodeClock } from '@streambus/runtime/node';
 import type { Dice } from '../dice.ts';
 import { otherProtocols } from '../other-protocols.ts';
 import { drawStream, finishStream, type PeerRecord } from './checked-peer.ts';
@@ -114,15 +117,11 @@ export class DialledPeer {
   readonly nodeId: number;
   readonly #server: Server;
   #arrived: RawSocket[] = [];
-  #wake: (() => void) | undefined;
 
   private constructor(nodeId: number, server: Server) {
     this.nodeId = nodeId;
     this.#server = server;
-    server.on('connection', (socket) => {
-      this.#arrived.push(new RawSocket(socket));
-      this.#wake?.();
-    });
+    server.on('connection', (socket) => this.#arrived.push(new RawSocket(socket)));
   }
 
   static listen(nodeId: number): Promise<DialledPeer> {
@@ -162,7 +161,8 @@ export class DialledPeer {
       knock.send(encodeHello(validHello(this.nodeId, dice)));
       await knock.untilResponse(responseTimeoutMs);
       stage.close(knock);
-      if (this.#arrived.length === 0) await this.#untilArrived();
+      if (this.#arrived.length === 0)
+        await withDeadline(once(this.#server, 'connection'), { clock: nodeClock, timeoutMs: responseTimeoutMs });
     }
     const socket = this.#arrived.shift();
     // The victim does not wait forever, and will be back.
@@ -172,17 +172,6 @@ export class DialledPeer {
     }
     if (socket === undefined) stage.report(`the victim did not dial peer ${this.nodeId}, which asked for it`);
     return socket;
-  }
-
-  async #untilArrived(): Promise<void> {
-    await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, responseTimeoutMs);
-      this.#wake = () => {
-        clearTimeout(timer);
-        resolve();
-      };
-    });
-    this.#wake = undefined;
   }
 
   async #respondBadly(stage: Stage, socket: RawSocket, dice: Dice): Promise<void> {
