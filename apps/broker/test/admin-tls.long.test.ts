@@ -1,7 +1,9 @@
+import { once } from 'node:events';
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { request as plainRequest } from 'node:http';
 import { request } from 'node:https';
 import { join } from 'node:path';
+import { text as readText } from 'node:stream/consumers';
 import type { TLSSocket } from 'node:tls';
 import { describe, expect, it } from 'vitest';
 import { type Cli, makeDirectory, runCli, startCli } from './cli-process.ts';
@@ -36,20 +38,12 @@ interface Result {
   readonly serial: string;
 }
 
-function get(directory: string, port: number, path: string, auth?: string): Promise<Result> {
+async function get(directory: string, port: number, path: string, auth?: string): Promise<Result> {
   const ca = readFileSync(join(directory, 'streambus-certs/authority.pem'));
-  return new Promise((resolve, reject) => {
-    const options = { host: 'localhost', port, path, ca, agent: false, ...(auth !== undefined && { auth }) };
-    const sent = request(options, (response) => {
-      const { serialNumber: serial } = (response.socket as TLSSocket).getPeerCertificate();
-      let text = '';
-      response.setEncoding('utf8').on('data', (piece: string) => {
-        text += piece;
-      });
-      response.once('end', () => resolve({ status: response.statusCode ?? 0, text, serial }));
-    });
-    sent.once('error', reject).end();
-  });
+  const options = { host: 'localhost', port, path, ca, agent: false, ...(auth !== undefined && { auth }) };
+  const [response] = await once(request(options).end(), 'response');
+  const { serialNumber: serial } = (response.socket as TLSSocket).getPeerCertificate();
+  return { status: response.statusCode, text: await readText(response), serial };
 }
 
 async function expectLoginRequired(ask: (path: string, auth?: string) => Promise<Result>): Promise<void> {

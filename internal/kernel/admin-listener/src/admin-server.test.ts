@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { request } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import {
@@ -298,15 +299,9 @@ describe('the listener', () => {
     const { server } = await start();
     server.open();
     const { port } = server.address;
-    await new Promise<void>((resolve, reject) => {
-      const asked = request(
-        { port, path: '/health/live', agent: false, headers: { connection: 'keep-alive' } },
-        (response) => {
-          response.resume().on('end', resolve);
-        },
-      );
-      asked.on('error', reject).end();
-    });
+    const asked = request({ port, path: '/health/live', agent: false, headers: { connection: 'keep-alive' } });
+    const [response] = await once(asked.end(), 'response');
+    await once(response.resume(), 'end');
     const half = connect(port, '127.0.0.1');
     half.on('error', () => {});
     await server.close();

@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { request } from 'node:http';
+import { text as readText } from 'node:stream/consumers';
 import { apiRoutes } from '@streambus/console';
 import { apis } from '@streambus/kafka';
 import { saltPassword } from '@streambus/security';
@@ -31,27 +33,22 @@ interface Result {
 }
 
 /** Sends a request with any headers, as no browser lets a page do. */
-function send(
+async function send(
   { adminAddress }: RunningBroker,
   method: string,
   path: string,
   headers: Readonly<Record<string, string>> = {},
   body?: object,
 ): Promise<Result> {
-  return new Promise((resolve, reject) => {
-    const { host, port } = adminAddress ?? {};
-    const type = body === undefined ? {} : { 'content-type': 'application/json' };
-    const options = { host, port, path: `/api/v1${path}`, method, headers: { ...type, ...headers }, agent: false };
-    const sent = request(options, (response) => {
-      let text = '';
-      response.setEncoding('utf8').on('data', (piece: string) => {
-        text += piece;
-      });
-      const cookie = response.headers['set-cookie']?.[0] ?? '';
-      response.once('end', () => resolve({ status: response.statusCode ?? 0, text, cookie }));
-    });
-    sent.once('error', reject).end(body === undefined ? undefined : JSON.stringify(body));
-  });
+  const { host, port } = adminAddress ?? {};
+  const type = body === undefined ? {} : { 'content-type': 'application/json' };
+  const options = { host, port, path: `/api/v1${path}`, method, headers: { ...type, ...headers }, agent: false };
+  const [response] = await once(request(options).end(JSON.stringify(body)), 'response');
+  return {
+    status: response.statusCode,
+    text: await readText(response),
+    cookie: response.headers['set-cookie']?.[0] ?? '',
+  };
 }
 
 describe('a console without a login', () => {

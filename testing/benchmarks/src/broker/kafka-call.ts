@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import {
   type Api,
@@ -24,13 +25,11 @@ export const fetchVersion = 11;
 export type BrokerAddress = number | string;
 
 /** Connects to a broker. */
-export function connectTo(address: BrokerAddress): Promise<Socket> {
+export async function connectTo(address: BrokerAddress): Promise<Socket> {
   const [, host = '127.0.0.1', port = address] = /^(.*):(\d+)$/.exec(`${address}`) ?? [];
-  return new Promise((resolve, reject) => {
-    const socket = connect({ host, port: Number(port), noDelay: true });
-    socket.once('error', reject);
-    socket.once('connect', () => resolve(socket.off('error', reject)));
-  });
+  const socket = connect({ host, port: Number(port), noDelay: true });
+  await once(socket, 'connect');
+  return socket;
 }
 
 /** One request on a connection of its own. */

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
 
 /** What became of one record that an application gave to its client. Times as of {@link monotonicMs}. */
 export interface StreamedRecord {
@@ -50,15 +51,10 @@ export function startStream(options: StreamOptions): Stream {
   const ended = new Promise<void>((resolve) => child.once('close', () => resolve()));
   const records: StreamedRecord[] = [];
   const listeners = new Set<(record: StreamedRecord) => void>();
-  let rest = '';
-  child.stdout.setEncoding('utf8').on('data', (text: string) => {
-    const lines = (rest + text).split('\n');
-    rest = lines.pop() ?? '';
-    for (const line of lines) {
-      const record = parseRecord(line);
-      records.push(record);
-      for (const listener of [...listeners]) listener(record);
-    }
+  createInterface(child.stdout).on('line', (line) => {
+    const record = parseRecord(line);
+    records.push(record);
+    for (const listener of [...listeners]) listener(record);
   });
   const end = async (): Promise<void> => {
     child.stdin.end();

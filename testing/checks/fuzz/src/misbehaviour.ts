@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { apis } from '@streambus/kafka';
 import type { Dice } from './dice.ts';
@@ -68,16 +69,10 @@ export async function openIdle(port: number, total: number, atOnce: number, hold
   return most;
 }
 
-function opened(port: number): Promise<Socket> {
-  return new Promise((resolve, reject) => {
-    const socket = connect({ host: '127.0.0.1', port });
-    socket.once('error', reject);
-    socket.once('connect', () => {
-      socket.off('error', reject);
-      socket.on('error', () => {});
-      resolve(socket);
-    });
-  });
+async function opened(port: number): Promise<Socket> {
+  const socket = connect({ host: '127.0.0.1', port });
+  await once(socket, 'connect');
+  return socket.on('error', () => {});
 }
 
 function keepOpen(port: number, count: number, begin: (socket: Socket) => void): Misbehaviour {

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { type RefusalReason, refusalReasons } from '@streambus/transport';
 import { host } from './plan.ts';
@@ -33,16 +34,11 @@ export class RawSocket {
   }
 
   /** @param localAddress - one of 127.0.0.0/8, where the system has them all */
-  static dial(port: number, localAddress: string | undefined): Promise<RawSocket> {
+  static async dial(port: number, localAddress: string | undefined): Promise<RawSocket> {
     const from = localAddress === undefined || process.platform !== 'linux' ? {} : { localAddress };
-    return new Promise((resolve, reject) => {
-      const socket = connect({ host, port, noDelay: true, allowHalfOpen: true, ...from });
-      socket.once('error', reject);
-      socket.once('connect', () => {
-        socket.off('error', reject);
-        resolve(new RawSocket(socket));
-      });
-    });
+    const socket = connect({ host, port, noDelay: true, allowHalfOpen: true, ...from });
+    await once(socket, 'connect');
+    return new RawSocket(socket);
   }
 
   /** The victim's response to a hello. */
