@@ -1,5 +1,4 @@
-import { mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as tls from 'node:tls';
 import { createCa } from '@streambus/certificates';
@@ -10,7 +9,8 @@ import { createRecordingLogger } from '@streambus/runtime/testing';
 import { fromSubject } from '@streambus/schemas/registry';
 import { runCommand } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { useDirectory } from '../../../testing/libraries/broker/src/temporary-directory.ts';
 import { waitOptions } from './wait-options.ts';
 
 const validity = { notBefore: new Date(Date.now() - 60_000), notAfter: new Date(Date.now() + 90 * 24 * 3_600_000) };
@@ -18,14 +18,11 @@ const ca = createCa({ name: 'Orders', validity });
 const issue = (...names: readonly string[]) =>
   ca.issue({ subject: 'test', names, roles: ['client', 'server'], validity });
 const listeners = [{ name: 'SSL', host: '127.0.0.1', port: 0 }];
-let directory: string;
+const directory = useDirectory();
 
 beforeAll(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'streambus-'));
   await Promise.all([writeKeyStore('broker-1'), writeFile(join(directory, 'ca.pem'), ca.certificate)]);
 });
-
-afterAll(() => rm(directory, { recursive: true }));
 
 /** As `streambus certs` writes it: in one file, which is replaced as a whole. */
 async function writeKeyStore(name: string): Promise<void> {

@@ -1,6 +1,3 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { apis } from '@streambus/kafka';
 import {
   connectClient,
@@ -13,7 +10,8 @@ import {
   useCluster,
 } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
-import { afterAll, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import { useDirectory } from '../../../../testing/libraries/broker/src/temporary-directory.ts';
 import { waitOptions } from '../wait-options.ts';
 
 /** A member of a share group that reads one topic. */
@@ -240,8 +238,7 @@ describe('share groups whose brokers leave', () => {
 });
 
 describe('a share group whose broker is started again', () => {
-  const dir = mkdtempSync(join(tmpdir(), 'streambus-share-groups-'));
-  afterAll(() => rmSync(dir, { recursive: true, force: true }));
+  const dir = useDirectory();
 
   async function live(work: (client: ProtocolClient) => Promise<void>): Promise<void> {
     await using broker = await startBroker({ storage: { dir }, config: { offsetsTopicNumPartitions: 3 } });

@@ -1,5 +1,6 @@
-import { applyCommand, createMetadataStateMachine, type MetadataState, metadataFeature } from '@streambus/metadata';
+import { createMetadataStateMachine, type MetadataState, metadataFeature } from '@streambus/metadata';
 import { expect, it } from 'vitest';
+import { createLaggingStore } from '../../test/lagging-store.ts';
 import { requireQueueChange, requireQueueSettings } from './queue-settings.ts';
 
 it('refuses a queue while a broker that does not know queues can join the cluster', () => {
@@ -15,19 +16,7 @@ it.each([
   { replace: true, changes: [] },
   { changes: [{ operation: 'delete', key: 'streambus.queue.enable' }] },
 ] as const)('refuses to end a queue with %j on a broker whose metadata lags', async (change) => {
-  const machine = createMetadataStateMachine();
-  const broker = { brokerId: 1, incarnation: 'first' };
-  machine.apply({ kind: 'registerBroker', ...broker, endpoints: [{ listener: 'k', host: 'h', port: 1 }] });
-  machine.apply({ kind: 'unfenceBroker', ...broker });
-  const outdated = { ...machine.state, featureLevels: new Map([[metadataFeature, 14]]) };
-  const { state: current } = applyCommand(outdated, {
-    kind: 'createTopic',
-    name: 'jobs',
-    topicId: '00000000-0000-4000-8000-000000000001',
-    placement: { kind: 'explicit', replicas: [[1]] },
-    configs: { 'streambus.queue.enable': 'true' },
-  });
-  const store = { read: async ({ barrier = false } = {}) => (barrier ? current : outdated) };
+  const store = createLaggingStore();
   await expect(requireQueueChange(store, { kind: 'configureTopic', name: 'jobs', ...change })).rejects.toThrow(
     'must stay true',
   );
