@@ -7,10 +7,9 @@ import { apis, createProtocolClient } from '@streambus/kafka';
 import { createNodeNetwork, createNodeTls, nodeClock } from '@streambus/runtime/node';
 import { createRecordingLogger } from '@streambus/runtime/testing';
 import { fromSubject } from '@streambus/schemas/registry';
-import { runCommand } from '@streambus-testing/broker';
+import { runCommand, useDirectory } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { useDirectory } from '../../../testing/libraries/broker/src/temporary-directory.ts';
 import { waitOptions } from './wait-options.ts';
 
 const validity = { notBefore: new Date(Date.now() - 60_000), notAfter: new Date(Date.now() + 90 * 24 * 3_600_000) };

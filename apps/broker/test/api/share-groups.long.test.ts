@@ -8,10 +8,10 @@ import {
   type ProtocolClient,
   produceValues,
   useCluster,
+  useDirectory,
 } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { describe, expect, it, vi } from 'vitest';
-import { useDirectory } from '../../../../testing/libraries/broker/src/temporary-directory.ts';
 import { waitOptions } from '../wait-options.ts';
 
 /** A member of a share group that reads one topic. */

@@ -119,7 +119,7 @@ it('keeps newer metadata when the response for an earlier pass arrives late', as
   await commit('overtaken', 1, 'old');
   const [held, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const { call } = ClusterLink.prototype;
-  using _spy = vi.spyOn(ClusterLink.prototype, 'call').mockImplementation(async function (this: ClusterLink, ...args) {
+  using spy = vi.spyOn(ClusterLink.prototype, 'call').mockImplementation(async function (this: ClusterLink, ...args) {
     const response = await call.apply(this, args);
     if (args[1] === apis.offsetFetch) {
       spy.mockRestore();
