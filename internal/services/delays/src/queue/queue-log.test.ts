@@ -32,9 +32,10 @@ it('shows records only when those who have appended them know that they are ther
   expect(log.endOffset).toBe(9);
 });
 
-it('does not take the records of another leader for its own', async () => {
+it.for(['works', 'hangs'])('does not take the records of another leader for its own if its disk %s', async (disk) => {
   const clock = createManualClock();
   const partition = withoutReplicas();
+  if (disk === 'hangs') partition.whenStored = () => new Promise(() => {});
   const log = new QueueLog(partition as Partial<Partition> as Partition, clock);
   const appended = log.append([scheduleRecord('report', null)]);
   await clock.settle();

@@ -58,7 +58,8 @@ export class QueueLog {
     const { firstOffset, endOffset } = result;
     this.#unconfirmed.add(firstOffset);
     try {
-      await this.#whenReplicated(endOffset);
+      // Wait for the disk too: if it refuses the records unnoticed, other records could take their offsets.
+      await Promise.all([this.#partition.whenStored(endOffset), this.#whenReplicated(endOffset)]);
     } finally {
       this.#unconfirmed.delete(firstOffset);
     }
@@ -83,8 +84,6 @@ export class QueueLog {
 
   /** Too few in-sync replicas do not cause a rewrite: the records stay in the log and are replicated later. */
   async #whenReplicated(endOffset: number): Promise<void> {
-    // Wait for the disk: if it refuses the records unnoticed, other records could take their offsets.
-    await this.#partition.whenStored(endOffset);
     for (;;) {
       try {
         await this.#partition.whenAcknowledged(endOffset);
