@@ -10,6 +10,8 @@ export const warmUpMs = 5000;
 const maxUsualDiskMs = 100;
 
 const sampleIntervalMs = 100;
+/** When a slow append ends, there may be no new one to time, because all clients wait for the next sync. */
+const maxSamples = 2;
 
 /** A request counts like this many bytes, so that many small requests are load too. */
 const bytesPerRequest = 4096;
@@ -31,7 +33,8 @@ export class OwnHealth {
   readonly #disk: DelayWindow;
   readonly #lateness = new DelayWindow(Number.NEGATIVE_INFINITY);
   #sampledMs = Number.NEGATIVE_INFINITY;
-  #isSampling = false;
+  /** When each append began that is being timed. */
+  readonly #samples = new Set<number>();
   #writtenBytes = 0;
   #servedBytes = 0;
   /** One for each tick of the last window. */
@@ -45,15 +48,15 @@ export class OwnHealth {
   }
 
   /**
-   * Times one append at a time until it is as durable as its topic requires. Timing the disk's calls would also count
+   * Times some appends until they are as durable as their topics require. Timing the disk's calls would also count
    * compaction and other background work, for which no client waits.
    */
   noteAppend(log: AppendedLog, endOffset: number): void {
-    if (this.#isSampling || this.#config.brokerDemotionMode === 'off') return;
+    if (this.#samples.size >= maxSamples || this.#config.brokerDemotionMode === 'off') return;
     const nowMs = this.#clock.monotonicMs();
     if (nowMs - this.#sampledMs < sampleIntervalMs) return;
     this.#sampledMs = nowMs;
-    void this.#sample(log, endOffset);
+    void this.#sample(log, endOffset, nowMs);
   }
 
   noteWritten(bytes: number): void {
@@ -69,7 +72,7 @@ export class OwnHealth {
   tick(lateMs: number): void {
     const atMs = this.#clock.monotonicMs();
     this.#lateness.notePending(lateMs, atMs);
-    if (this.#isSampling) this.#disk.notePending(atMs - this.#sampledMs, atMs);
+    for (const beganMs of this.#samples) this.#disk.notePending(atMs - beganMs, atMs);
     this.#totals = [
       ...this.#totals.filter((totals) => atMs - totals.atMs <= windowMs),
       { atMs, writtenBytes: this.#writtenBytes, servedBytes: this.#servedBytes },
@@ -88,17 +91,17 @@ export class OwnHealth {
     };
   }
 
-  async #sample(log: AppendedLog, endOffset: number): Promise<void> {
-    this.#isSampling = true;
+  async #sample(log: AppendedLog, endOffset: number, beganMs: number): Promise<void> {
+    this.#samples.add(beganMs);
     try {
       await log.whenStored(endOffset);
       const nowMs = this.#clock.monotonicMs();
-      this.#disk.noteCompleted(nowMs - this.#sampledMs, nowMs);
+      this.#disk.noteCompleted(nowMs - beganMs, nowMs);
     } catch (thrown) {
       // A failed write is handled by its partition.
       reportIfProgrammingError(thrown);
     } finally {
-      this.#isSampling = false;
+      this.#samples.delete(beganMs);
     }
   }
 }
