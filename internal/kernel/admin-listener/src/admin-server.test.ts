@@ -207,9 +207,7 @@ describe('before the broker is ready', () => {
 
 async function connectTo(admin: Running): Promise<Socket> {
   const socket = connect(admin.server.address.port, '127.0.0.1');
-  await new Promise<void>((resolve, reject) => {
-    socket.once('connect', resolve).once('error', reject);
-  });
+  await once(socket, 'connect');
   return socket;
 }
 

@@ -70,6 +70,16 @@ async function removeMarks({ mounted, clock }: World): Promise<void> {
 
 const problemOf = ({ service }: Running): string | undefined => service.status.failure?.error.message;
 
+/** The first reads of the key each return another wrong byte. */
+function damagingReads(store: ObjectStore, key: string, count: number): ObjectStore {
+  let reads = 0;
+  const get: ObjectStore['get'] = async (...call) => {
+    const found = await store.get(...call);
+    return call[0] === key && reads < count ? { ...found, bytes: found.bytes.with(15, ++reads) } : found;
+  };
+  return { ...store, get };
+}
+
 describe('a location without the identity', () => {
   it('is not written when the share is unmounted under a running broker, which keeps its segments and catches up later', async () => {
     const { world, backup } = await startRemote();
@@ -407,14 +417,7 @@ describe('a move', () => {
     await backup.stop();
     const [source, target] = [world.mounted, named('new')];
     const [key = ''] = await keysIn(source, segmentsPrefix('c'));
-    let reads = 0;
-    const flipping: ObjectStore = {
-      ...source,
-      async get(...call) {
-        const found = await source.get(...call);
-        return call[0] === key ? { ...found, bytes: found.bytes.with(15, ++reads) } : found;
-      },
-    };
+    const flipping = damagingReads(source, key, Infinity);
     await expect(moveBackup({}, { source: flipping, target, clock: world.clock })).rejects.toThrow('differs');
     expect(await keysIn(target)).not.toContain(key);
   });
@@ -499,14 +502,7 @@ describe('a move', () => {
     await backup.stop();
     const [source, target] = [world.mounted, named('new')];
     const [key = ''] = await keysIn(source, segmentsPrefix('c'));
-    let reads = 0;
-    const flipping: ObjectStore = {
-      ...source,
-      async get(...call) {
-        const found = await source.get(...call);
-        return call[0] === key && reads++ === 0 ? { ...found, bytes: found.bytes.with(15, 1) } : found;
-      },
-    };
+    const flipping = damagingReads(source, key, 1);
     await moveBackup({}, { source: flipping, target, clock: world.clock });
     expect((await target.get(key)).bytes).toEqual((await source.get(key)).bytes);
   });

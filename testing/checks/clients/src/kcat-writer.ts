@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
 
 /** librdkafka's idempotent producer, by kcat. */
 export interface KcatWriter extends AsyncDisposable {
@@ -37,17 +38,12 @@ export function startKcatWriter(
   );
   const delivered: { partition: number; offset: number }[] = [];
   let fed = 0;
-  let rest = '';
   let stderr = '';
   child.stdin.on('error', () => {});
-  child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    const lines = (rest + text).split('\n');
-    rest = lines.pop() ?? '';
-    for (const line of lines) {
-      const report = reportPattern.exec(line);
-      if (report === null) stderr = `${stderr}${line}\n`.slice(-10_000);
-      else delivered.push({ partition: Number(report[1]), offset: Number(report[2]) });
-    }
+  createInterface(child.stderr).on('line', (line) => {
+    const report = reportPattern.exec(line);
+    if (report === null) stderr = `${stderr}${line}\n`.slice(-10_000);
+    else delivered.push({ partition: Number(report[1]), offset: Number(report[2]) });
   });
   const ended = new Promise<number | null>((resolve) => {
     child.once('close', resolve);

@@ -1,8 +1,5 @@
-import { mkdtempDisposable } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { apis } from '@streambus/kafka';
-import { fresh, useCluster } from '@streambus-testing/broker';
+import { fresh, makeDirectory, useCluster } from '@streambus-testing/broker';
 import { startBroker } from 'streambus';
 import { describe, expect, it } from 'vitest';
 
@@ -113,7 +110,7 @@ describe('the schema registry of three brokers', () => {
 });
 
 it('has its schemas after a restart', async () => {
-  await using directory = await mkdtempDisposable(join(tmpdir(), 'streambus-schemas-'));
+  using directory = makeDirectory();
   const first = await startBroker({ storage: { dir: directory.path } });
   const body = JSON.stringify({ schema: '"string"' });
   const headers = { 'content-type': mediaType };
