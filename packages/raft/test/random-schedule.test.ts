@@ -73,6 +73,10 @@ describe('a random schedule', () => {
     }
   });
 
+  it('elects a leader although a removed node keeps raising the term of a voter', () => {
+    expect(runRandomSchedule(scheduleOfSeed(188102089)).converged).toBe(true);
+  });
+
   it('goes the same way on the same seed', () => {
     const options: RandomScheduleOptions = { seed: 42, voters: 5, steps: 600 };
     expect(runRandomSchedule(options)).toEqual(runRandomSchedule(options));

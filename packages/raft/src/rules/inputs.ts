@@ -1,3 +1,4 @@
+import { isVoter } from '../membership/membership.ts';
 import type { Incoming, LeaderMessage, VoteRequest } from '../messages/kinds.ts';
 import { fromWire } from '../messages/wire.ts';
 import type { NodeState } from '../node/node-state.ts';
@@ -69,11 +70,13 @@ function receiveFromEarlierTerm(node: NodeState, message: Incoming): void {
         node.send(message.from, { kind: 'appendAccepted', matchIndex: zeroIndex });
       }
       return;
-    case 'vote':
+    case 'vote': {
       // Without pre-vote, only this tells a candidate the term of a voter that campaigns among former members.
-      if (node.settings.checkQuorum && !node.settings.preVote)
+      const wouldAskSender = isVoter(node.membership, node.id) && isVoter(node.membership, message.from);
+      if (!node.settings.preVote && (node.settings.checkQuorum || !wouldAskSender))
         node.send(message.from, { kind: 'voteResponse', granted: false });
       return;
+    }
     case 'preVote':
       // The sender cannot win until it learns the current term.
       node.send(message.from, { kind: 'preVoteResponse', granted: false });
