@@ -125,10 +125,11 @@ async function observe(kind: 'sockets' | 'memory', steps: readonly Step[]): Prom
 }
 
 it('the transports over sockets and in memory give the same results, messages, events and metrics', async () => {
+  const refused = { action: 'send', node: 1, channel: channels.at(-1), sizes: [1] } as Step;
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 30, size: 'max' }), async (steps) => {
       expect(await observe('memory', steps)).toStrictEqual(await observe('sockets', steps));
     }),
-    { numRuns: sized(15, 200) },
+    { numRuns: sized(15, 200) + 1, examples: [[[refused, refused]]] },
   );
 });

@@ -43,9 +43,9 @@ export interface TransportListener {
    */
   onConnectFailed?(id: NodeId, failure: PeerFailure): void;
   /**
-   * Messages to this peer were dropped before they were sent. Called once per cause, until the peer's queues have been
-   * empty while it was connected. Messages in flight when a connection ended may be lost too, which {@link onPeerDown}
-   * signals.
+   * Messages to this peer were dropped before they were sent. Called once per cause, until the peer's queues are empty
+   * after it connects or a message is sent. Messages in flight when a connection ended may be lost too, which
+   * {@link onPeerDown} signals.
    *
    * @param cause - `peer-down`: the peer is not connected. `queue-full`: it is connected, and takes messages more
    *   slowly than they are sent. `no-such-channel`, `too-large`: it does not accept these messages.

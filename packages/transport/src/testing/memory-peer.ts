@@ -155,10 +155,8 @@ export class MemoryPeer extends BasePeer implements LinkOwner {
     const bytes = encodeWhole(channel.codec, message);
     const sender = this.outbox.senders[channelNumber] as ChannelSender;
     const cause = this.#whyNot(sender, bytes);
-    const result =
-      cause === undefined
-        ? this.offer(sender, bytes, this.#dependencies.clock.monotonicMs())
-        : this.drop(sender, cause);
+    if (cause !== undefined) return this.drop(sender, cause);
+    const result = this.offer(sender, bytes, this.#dependencies.clock.monotonicMs());
     this.#armPump();
     return result;
   }
