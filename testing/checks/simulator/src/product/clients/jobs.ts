@@ -115,7 +115,9 @@ class JobWorker {
     if (attempt > job.failures) job.hasSucceeded = true;
     else {
       job.hasHandlerFailed = true;
-      throw new Error(`attempt ${attempt} of ${id} fails`);
+      const error = new Error(`attempt ${attempt} of ${id} fails`);
+      // The queue stores the stack, whose frames would make a run depend on its trace and directory.
+      throw Object.assign(error, { stack: String(error) });
     }
   }
 }
