@@ -77,6 +77,10 @@ describe('a random schedule', () => {
     expect(runRandomSchedule(scheduleOfSeed(188102089)).converged).toBe(true);
   });
 
+  it('counts no vote for entries that the candidate has lost in a crash', () => {
+    expect(runRandomSchedule(scheduleOfSeed(1843537)).converged).toBe(true);
+  });
+
   it('goes the same way on the same seed', () => {
     const options: RandomScheduleOptions = { seed: 42, voters: 5, steps: 600 };
     expect(runRandomSchedule(options)).toEqual(runRandomSchedule(options));
