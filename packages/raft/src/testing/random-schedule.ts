@@ -123,10 +123,7 @@ class Schedule {
     if (this.#faults.duplicate > 0) this.#replayRead(this.#pick(cluster.nodes));
     this.#heal();
     for (const node of cluster.nodes) if (!node.running) cluster.restart(node.id);
-    const ticksWithoutMinority = this.#commitWithoutMinority();
-    const recoveryTicks =
-      ticksWithoutMinority + cluster.tickUntil(() => hasConverged(cluster) || this.#isStuck(), maxRecoveryTicks);
-    this.#safety.check();
+    const recoveryTicks = this.#commitWithoutMinority() + this.#converge();
     const leader = cluster.leader();
     return {
       committed: this.#safety.committedIndex,
@@ -150,14 +147,13 @@ class Schedule {
     const down = new Set<NodeId>();
     while (2 * (down.size + 1) < this.#options.voters) down.add(this.#pick(cluster.nodes).id);
     for (const id of down) cluster.crash(id);
-    const ticks = cluster.tickUntil(() => {
+    const ticks = this.#tickUntil(() => {
       const leader = cluster.leader();
       if (leader !== undefined && leader.raft.commit > before) return true;
       if (leader !== undefined && leader.lastIndex <= before) this.#propose(leader);
       // After membership changes, the same nodes may be more than a minority.
       return !hasRunningQuorum(cluster) || this.#isStuck();
-    }, maxRecoveryTicks);
-    this.#safety.check();
+    });
     for (const id of down) cluster.restart(id);
     return ticks;
   }
@@ -177,11 +173,21 @@ class Schedule {
     this.#exchange([leader, this.#pick([subject, this.#pick(cluster.nodes)])], 2);
     while (cluster.inFlight.length > 0) cluster.drop(0);
     cluster.crash(leader.id);
-    cluster.tickUntil(() => cluster.leader() !== undefined || !hasRunningQuorum(cluster), maxRecoveryTicks);
-    this.#safety.check();
+    this.#tickUntil(() => cluster.leader() !== undefined || !hasRunningQuorum(cluster));
     cluster.restart(leader.id);
-    cluster.tickUntil(() => hasConverged(cluster) || this.#isStuck(), maxRecoveryTicks);
-    this.#safety.check();
+    this.#converge();
+  }
+
+  #converge(): number {
+    return this.#tickUntil(() => hasConverged(this.#cluster) || this.#isStuck());
+  }
+
+  /** Checks safety at each tick, because a violation can prevent the condition, or be gone when it holds. */
+  #tickUntil(condition: () => boolean): number {
+    return this.#cluster.tickUntil(() => {
+      this.#safety.check();
+      return condition();
+    }, maxRecoveryTicks);
   }
 
   #chooseActions(): readonly Action[] {
