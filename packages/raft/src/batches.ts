@@ -70,12 +70,9 @@ export class Batches {
 
     const messages: Message[] = [];
     const held: Message[] = [];
-    // After a crash, a node could campaign in the same term with a shorter log, and count the votes for the longer one.
-    const holdsVotes = settings.asyncStorageWrites && log.durable < log.lastIndex;
-    for (const message of effects.takeMessages()) {
-      const isHeld = effects.waitsForWrite(message) || (holdsVotes && message.type === MessageType.vote);
-      (isHeld ? held : messages).push(message);
-    }
+    const mayLoseEntries = settings.asyncStorageWrites && log.durable < log.lastIndex;
+    for (const message of effects.takeMessages())
+      (effects.waitsForWrite(message, mayLoseEntries) ? held : messages).push(message);
 
     const completion = { held, receipt: receiptFor(this.#node, snapshot), release };
     if (settings.asyncStorageWrites) {

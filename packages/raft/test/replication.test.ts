@@ -346,6 +346,20 @@ describe('the asynchronous form', () => {
     expect([raft.role, raft.term]).toEqual(['leader', 1]);
   });
 
+  it('requests votes only for entries that are stored', () => {
+    const cluster = createCluster(3, { asyncStorageWrites: true, preVote: false, checkQuorum: false });
+    cluster.elect(1).raft.propose([text('unstored')]);
+    cluster.process(1);
+    while (cluster.inFlight.length > 0) cluster.deliver();
+    const candidate = cluster.node(2);
+    candidate.raft.campaign();
+    cluster.process(2);
+    expect([candidate.raft.role, cluster.inFlight]).toEqual(['candidate', []]);
+    cluster.processAppend(2);
+    const requests = cluster.inFlight.filter(({ type }) => type === MessageType.vote);
+    expect(requests).toMatchObject([1, 3].map((to) => ({ to, index: 3 })));
+  });
+
   it('knows no advance, and the synchronous form no second ready before it', () => {
     const asynchronous = createCluster(1, { asyncStorageWrites: true }).elect(1);
     expect(() => asynchronous.raft.advance()).toThrow('asynchronous form');

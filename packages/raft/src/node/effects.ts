@@ -27,10 +27,12 @@ export class Effects {
    *
    * A vote and an acknowledgement are promises, and a node that crashes before the write would break them. In lease
    * mode a heartbeat response is one too: after a restart, a node keeps its vote promise only if it has stored a term.
-   * Requests promise nothing, which is why a leader may send entries that it has not stored yet.
+   * A vote request promises a log: after a crash, the node could campaign in the same term with a shorter one, and count
+   * the votes for the longer one. Other requests promise nothing, so a leader may send entries that it has not stored yet.
    */
-  waitsForWrite({ type }: Message): boolean {
+  waitsForWrite({ type }: Message, mayLoseEntries = false): boolean {
     return (
+      (type === MessageType.vote && mayLoseEntries) ||
       type === MessageType.appendResponse ||
       type === MessageType.voteResponse ||
       type === MessageType.preVoteResponse ||
