@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { createCluster } from '../src/index.ts';
 import { FakeCluster, topicId } from './support/fake-cluster.ts';
 import { forever } from './support/real-cluster.ts';
+import { assignShares, describeWorkers } from './support/share-group.ts';
 
 /** Two brokers. The first one leads a partition until it hangs, which the other one notices half a second later. */
 async function startTwo() {
@@ -108,16 +109,8 @@ it('works on the records of the next leader although the replaced one keeps resp
   const { clock, brokers, cluster, recordsOf } = await startTwo();
   const healthy = { throttleTimeMs: 0, errorCode: 0 };
   for (const [own, broker] of brokers.entries()) {
-    const group = { errorCode: 0, errorMessage: null, resourceType: 32, resourceName: 'workers', configs: [] };
-    broker.override(apis.describeConfigs, () => ({ ...healthy, results: [group] }));
-    const assignment = { topicPartitions: [{ topicId, partitions: [0] }] };
-    broker.override(apis.shareGroupHeartbeat, () => ({
-      ...healthy,
-      memberId: 'worker',
-      memberEpoch: 1,
-      heartbeatIntervalMs: 5000,
-      assignment,
-    }));
+    describeWorkers(broker);
+    assignShares(broker, [0]);
     broker.override(apis.shareFetch, () => {
       const records = recordsOf(own);
       const acquiredRecords = records.length === 0 ? [] : [{ firstOffset: 0, lastOffset: 0, deliveryCount: 1 }];

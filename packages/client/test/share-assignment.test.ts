@@ -4,6 +4,7 @@ import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it, vi } from 'vitest';
 import { ShareConsumer } from '../src/index.ts';
 import { topicId } from './support/fake-cluster.ts';
+import { assignShares, describeWorkers } from './support/share-group.ts';
 import { startFake } from './support/start-fake.ts';
 
 const records = encodeRecordBatch([{ timestamp: 1, value: Buffer.from('job') }]);
@@ -13,15 +14,8 @@ const noNodes = { nodeEndpoints: [] };
 
 it('reads on after a broker that has just started did not know the topic for a moment', async () => {
   const { clock, network, broker } = await startFake();
-  const group = { errorCode: 0, errorMessage: null, resourceType: 32, resourceName: 'workers', configs: [] };
-  broker.override(apis.describeConfigs, () => ({ ...healthy, results: [group] }));
-  broker.override(apis.shareGroupHeartbeat, () => ({
-    ...healthy,
-    memberId: 'worker',
-    memberEpoch: 1,
-    heartbeatIntervalMs: 5000,
-    assignment: { topicPartitions: [{ topicId, partitions: [0] }] },
-  }));
+  describeWorkers(broker);
+  assignShares(broker, [0]);
   // As Kafka's brokers: a partition that a request both adds and forgets is forgotten.
   const session = new Set<number>();
   let state: 'new' | 'forgetful' | 'ready' = 'new';
@@ -83,8 +77,7 @@ it('reads on after a broker that has just started did not know the topic for a m
 it('asks for its assignment again after a lost heartbeat response', async () => {
   using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   const { clock, broker, cluster } = await startFake();
-  const group = { errorCode: 0, errorMessage: null, resourceType: 32, resourceName: 'workers', configs: [] };
-  broker.override(apis.describeConfigs, () => ({ ...healthy, results: [group] }));
+  describeWorkers(broker);
   broker.override(apis.shareFetch, () => 'drop');
   const subscriptions: (readonly string[] | null)[] = [];
   broker.override(apis.shareGroupHeartbeat, ({ subscribedTopicNames }) => {

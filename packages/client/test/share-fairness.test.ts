@@ -4,6 +4,7 @@ import { createManualClock, createMemoryNetwork, createSeededRandom } from '@str
 import { expect, it } from 'vitest';
 import { ShareConsumer } from '../src/index.ts';
 import { FakeCluster, topicId } from './support/fake-cluster.ts';
+import { assignShares, describeWorkers } from './support/share-group.ts';
 
 const partitions = [0, 1, 2];
 const healthy = { throttleTimeMs: 0, errorCode: 0, acquisitionLockTimeoutMs: 30_000, nodeEndpoints: [] };
@@ -37,15 +38,8 @@ function createLeader(partitionIndex: number, options: Scenario, requested: numb
       },
     ],
   }));
-  const group = { errorCode: 0, errorMessage: null, resourceType: 32, resourceName: 'workers', configs: [] };
-  broker.override(apis.describeConfigs, () => ({ ...healthy, results: [group] }));
-  broker.override(apis.shareGroupHeartbeat, () => ({
-    ...healthy,
-    memberId: 'worker',
-    memberEpoch: 1,
-    heartbeatIntervalMs: 5000,
-    assignment: { topicPartitions: [{ topicId, partitions }] },
-  }));
+  describeWorkers(broker);
+  assignShares(broker, partitions);
   const partition = { partitionIndex, errorCode: 0, currentLeader: { leaderId: partitionIndex, leaderEpoch: 0 } };
   let nextOffset = 0;
   broker.override(apis.shareFetch, ({ maxRecords }) => {

@@ -1,6 +1,7 @@
 import { apis, errorCodes } from '@streambus/kafka';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { FakeCluster, topicId } from './support/fake-cluster.ts';
+import { assignShares } from './support/share-group.ts';
 import { startFake } from './support/start-fake.ts';
 
 const healthy = { throttleTimeMs: 0, errorCode: 0 };
@@ -33,13 +34,7 @@ async function startWorker() {
       topics: [{ errorCode: 0, name: 'orders', topicId, partitions }],
     }));
   }
-  broker.override(apis.shareGroupHeartbeat, () => ({
-    ...healthy,
-    memberId: 'worker',
-    memberEpoch: 1,
-    heartbeatIntervalMs: 5000,
-    assignment: { topicPartitions: [{ topicId, partitions: [0] }] },
-  }));
+  assignShares(broker, [0]);
   leader.override(apis.shareFetch, () => 'drop');
   const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => emitWarning.mockRestore());

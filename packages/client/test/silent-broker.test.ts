@@ -7,6 +7,7 @@ import { type ClientPorts, type Cluster, type ConnectOptions, createCluster } fr
 import { readOptions } from '../src/support/options/check-options.ts';
 import { FakeCluster, topicId } from './support/fake-cluster.ts';
 import { forever } from './support/real-cluster.ts';
+import { describeWorkers } from './support/share-group.ts';
 
 /** Three brokers in virtual time. The victim is the only bootstrap address, and leads until it is fenced or demoted. */
 async function start(options: ConnectOptions = {}) {
@@ -157,8 +158,7 @@ it('notices the silence of a broker that has only a long poll', async () => {
 it.for(['fenced', 'demoted'] as const)('frees a worker whose fetch waits at a leader that is %s', async (status) => {
   const { cluster, fakes, victim, successor, failOver } = await start();
   for (const fake of fakes) {
-    const group = { errorCode: 0, errorMessage: null, resourceType: 32, resourceName: 'workers', configs: [] };
-    fake.override(apis.describeConfigs, () => ({ throttleTimeMs: 0, results: [group] }));
+    describeWorkers(fake);
     const assignment = { topicPartitions: [{ topicId, partitions: [0] }] };
     fake.override(apis.shareGroupHeartbeat, () => ({
       errorCode: 0,

@@ -2,19 +2,13 @@ import type { Disk } from '@streambus/runtime';
 import { describe, expect, it } from 'vitest';
 import { type LogDamage, moveDamagedPart } from '../src/index.ts';
 import { flipBit, namesIn, segmentPath } from './support/files.ts';
-import { appendFrames, createBench, directory, type TestBench } from './support/test-log.ts';
+import { crashAfterFiveFrames, directory, type TestBench } from './support/test-log.ts';
 
 const to = `${directory}.damaged`;
 
 /** A log of five frames in the segments 0, 2 and 4, with a wrong bit in frame 3. */
 async function damagedLog(): Promise<{ readonly bench: TestBench; readonly damage: LogDamage }> {
-  const bench = createBench();
-  const { log } = await bench.open({ segmentBytes: 110 });
-  for (let count = 0; count < 5; count++) {
-    appendFrames(log, 1);
-    await bench.clock.until(log.whenDurable(log.endOffset));
-  }
-  bench.disk.crash('unsynced');
+  const bench = await crashAfterFiveFrames();
   const file = segmentPath(2);
   const { sizeBytes = 0 } = (await bench.disk.stat(file)) ?? {};
   await flipBit(bench.disk, file, sizeBytes - 1);

@@ -1,19 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { namesIn, segmentPath } from './support/files.ts';
-import { appendFrames, createBench, directory, frame, type TestBench } from './support/test-log.ts';
+import { crashAfterFiveFrames, createBench, directory, frame, type TestBench } from './support/test-log.ts';
 
 const bases = [0, 2, 4] as const;
 const checkpoint = `${directory}/log-checkpoint`;
 
 /** A log of five frames in three segments, the newest with one frame that is just acknowledged, whose machine lost power. */
 async function crashedLog(): Promise<TestBench> {
-  const bench = createBench();
-  const { log } = await bench.open({ segmentBytes: 110 });
-  for (let count = 0; count < 5; count++) {
-    appendFrames(log, 1);
-    await bench.clock.until(log.whenDurable(log.endOffset));
-  }
-  bench.disk.crash('unsynced');
+  const bench = await crashAfterFiveFrames();
   expect((await namesIn(bench.disk)).filter((name) => name.endsWith('.log'))).toHaveLength(bases.length);
   return bench;
 }

@@ -1,15 +1,13 @@
 import { encodeRecordBatch } from '@streambus/kafka';
-import type { Partition } from '@streambus/replication';
 import { seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom, type SeededRandom } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { CompactingReplicas, ids } from './compacting-replicas.ts';
 import { MapReader, type SentRecord } from './map-reader.ts';
-import { createReplicas, registration } from './replicas.ts';
 import { testSettings } from './settings.ts';
 
 const deleteRetentionMs = 10_000;
-const ids = [1, 2, 3];
 const settings = testSettings({
   log: { segmentBytes: 300, indexIntervalBytes: 200, tailCacheBytes: 300 },
   compacted: true,
@@ -17,39 +15,12 @@ const settings = testSettings({
   compaction: { deleteRetentionMs },
 });
 
-/** Three replicas of one compacted partition, of which one leads. */
-class Cluster {
-  readonly #replicas = createReplicas();
-  readonly clock = this.#replicas.clock;
-  readonly partitions: Partition[] = [];
+/** The replicas, and the records that were sent to them. */
+class Cluster extends CompactingReplicas {
   readonly sent: SentRecord[] = [];
-  leader = 1;
-  #epoch = 0;
-  /** Whether a tombstone's time begins without asking the others, as in Kafka. */
-  readonly asksOthers: boolean;
 
   constructor({ asksOthers = true } = {}) {
-    this.asksOthers = asksOthers;
-  }
-
-  async open(): Promise<this> {
-    for (const id of ids) this.partitions.push(await this.#replicas.open(id, { settings }));
-    this.elect(1);
-    return this;
-  }
-
-  of(id: number): Partition {
-    return this.partitions[id - 1] ?? expect.fail(`there is no broker ${id}`);
-  }
-
-  elect(id: number): void {
-    this.leader = id;
-    this.#epoch++;
-    const changes = { leaderEpoch: this.#epoch, partitionEpoch: this.#epoch, replicas: ids, isr: [id] };
-    for (const other of ids) {
-      if (other === id) this.of(other).becomeLeader(registration(changes));
-      else this.of(other).becomeFollower({ leaderEpoch: this.#epoch, leader: id });
-    }
+    super(settings, asksOthers);
   }
 
   async append(...records: SentRecord[]): Promise<void> {
@@ -59,23 +30,8 @@ class Cluster {
     await this.clock.until(this.of(this.leader).whenStored(result.endOffset));
   }
 
-  async catchUp(id: number): Promise<void> {
-    if (id !== this.leader) await this.#replicas.catchUp(this.of(this.leader), this.of(id), id);
-  }
-
-  /** A replica compacts its own log, knowing how far the others are. */
-  async compact(id: number): Promise<void> {
-    const others = ids.filter((other) => other !== id).map((other) => this.of(other).compactedOffset);
-    const options = { maxKeyBytes: 100_000, ...(this.asksOthers && { othersCompactedOffset: Math.min(...others) }) };
-    await this.clock.until(this.of(id).compact(options));
-  }
-
   reader(): MapReader {
     return new MapReader(this.sent, this.clock.monotonicMs());
-  }
-
-  async close(): Promise<void> {
-    for (const partition of this.partitions) await this.clock.until(partition.close());
   }
 }
 
@@ -167,7 +123,7 @@ async function play(seed: number): Promise<void> {
         await cluster.catchUp(any());
         break;
       case 3:
-        if (random.below(4) === 0) await changeLeader(cluster, any());
+        if (random.below(4) === 0) await cluster.changeLeader(any());
         break;
       case 4:
       case 5:
@@ -180,13 +136,6 @@ async function play(seed: number): Promise<void> {
   for (const id of ids) await cluster.catchUp(id);
   for (const id of ids) await cluster.reader().readAll(cluster.of(id));
   await cluster.close();
-}
-
-/** Only who has everything may lead. */
-async function changeLeader(cluster: Cluster, id: number): Promise<void> {
-  await cluster.catchUp(id);
-  if (id !== cluster.leader) cluster.elect(id);
-  await cluster.clock.settle();
 }
 
 function randomRecord({ sent }: Cluster, random: SeededRandom): SentRecord {

@@ -1,16 +1,15 @@
 import { batchIsControl, encodeRecordBatch, nextBatch } from '@streambus/kafka';
-import type { AppendResult, Partition } from '@streambus/replication';
+import type { AppendResult } from '@streambus/replication';
 import { seedCount } from '@streambus/runtime/seeds';
-import { createMemoryDisk, createSeededRandom, type SeededRandom } from '@streambus/runtime/testing';
+import { createSeededRandom, type SeededRandom } from '@streambus/runtime/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CommittedReader, type Sent, type SentTransaction } from './committed-reader.ts';
+import { CompactingReplicas, ids } from './compacting-replicas.ts';
 import type { SentRecord } from './map-reader.ts';
-import { createReplicas, registration } from './replicas.ts';
 import { testSettings } from './settings.ts';
 
 const deleteRetentionMs = 10_000;
-const ids = [1, 2, 3];
 const settings = testSettings({
   log: { segmentBytes: 400, indexIntervalBytes: 200, tailCacheBytes: 300 },
   compacted: true,
@@ -26,12 +25,8 @@ interface Producer {
   transaction: SentTransaction | undefined;
 }
 
-/** Three replicas of one compacted partition, of which one leads. Each compacts its own log. */
-class Cluster {
-  readonly #replicas = createReplicas();
-  readonly clock = this.#replicas.clock;
-  readonly #disks = ids.map(() => createMemoryDisk({ directories: ['/data'] }));
-  readonly #partitions: Partition[] = [];
+/** The replicas, their transactional producers, and what these have sent. */
+class Cluster extends CompactingReplicas {
   readonly producers: readonly Producer[] = [11, 12, 13].map((producerId) => ({
     producerId,
     producerEpoch: 0,
@@ -39,35 +34,13 @@ class Cluster {
     transaction: undefined,
   }));
   readonly sent: Sent[] = [];
-  leader = 1;
-  #epoch = 0;
 
-  async open(): Promise<this> {
-    for (const id of ids) await this.#open(id);
-    this.elect(1);
-    return this;
-  }
-
-  of(id: number): Partition {
-    return this.#partitions[id - 1] ?? expect.fail(`there is no broker ${id}`);
+  constructor() {
+    super(settings);
   }
 
   producer(index: number): Producer {
     return this.producers[index] ?? expect.fail(`there is no producer ${index}`);
-  }
-
-  elect(id: number): void {
-    this.leader = id;
-    this.#epoch++;
-    for (const other of ids) this.#takeRole(other);
-  }
-
-  async restart(id: number): Promise<void> {
-    await this.clock.until(this.of(id).close());
-    await this.#open(id);
-    this.#epoch++;
-    for (const other of ids) this.#takeRole(other);
-    await this.clock.settle();
   }
 
   /** Appends a record outside of transactions. */
@@ -104,16 +77,6 @@ class Cluster {
     await this.#sent(this.of(this.leader).endTransaction(marker), [{ kind: 'marker' }]);
   }
 
-  async catchUp(id: number): Promise<void> {
-    if (id !== this.leader) await this.#replicas.catchUp(this.of(this.leader), this.of(id), id);
-  }
-
-  async compact(id: number): Promise<void> {
-    const others = ids.filter((other) => other !== id).map((other) => this.of(other).compactedOffset);
-    const options = { maxKeyBytes: 100_000, othersCompactedOffset: Math.min(...others) };
-    await this.clock.until(this.of(id).compact(options));
-  }
-
   /** Closes segments with updates of other keys, and compacts all replicas. */
   async compactAll(): Promise<void> {
     for (let index = 0; index < 12; index++) await this.append({ key: `other-${index % 3}`, value: 'x'.repeat(40) });
@@ -141,22 +104,6 @@ class Cluster {
       fromOffset = nextOffset;
     }
     return Buffer.concat(found);
-  }
-
-  async close(): Promise<void> {
-    for (const partition of this.#partitions) await this.clock.until(partition.close());
-  }
-
-  async #open(id: number): Promise<void> {
-    const disk = this.#disks[id - 1] ?? expect.fail(`there is no disk ${id}`);
-    this.#partitions[id - 1] = await this.#replicas.open(id, { settings, disk });
-  }
-
-  #takeRole(id: number): void {
-    const { leader } = this;
-    const changes = { leaderEpoch: this.#epoch, partitionEpoch: this.#epoch, replicas: ids, isr: [leader] };
-    if (id === leader) this.of(id).becomeLeader(registration(changes));
-    else this.of(id).becomeFollower({ leaderEpoch: this.#epoch, leader });
   }
 
   async #sent(result: AppendResult, what: readonly Sent[]): Promise<void> {
@@ -278,7 +225,7 @@ async function playStep(
     case 3:
       return cluster.catchUp(any());
     case 4:
-      return random.below(4) === 0 ? changeLeader(cluster, any()) : undefined;
+      return random.below(4) === 0 ? cluster.changeLeader(any()) : undefined;
     case 5:
       return random.below(4) === 0 ? cluster.restart(any()) : undefined;
     case 6:
@@ -292,13 +239,6 @@ async function playStep(
       return cluster.write(producer, ...records);
     }
   }
-}
-
-/** Only a replica with all records can become the leader. */
-async function changeLeader(cluster: Cluster, id: number): Promise<void> {
-  await cluster.catchUp(id);
-  if (id !== cluster.leader) cluster.elect(id);
-  await cluster.clock.settle();
 }
 
 function randomRecord({ sent }: Cluster, random: SeededRandom): SentRecord {

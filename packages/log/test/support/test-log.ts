@@ -66,6 +66,18 @@ export function appendFrames(log: Log, count: number, payloadBytes = 20): number
   return log.endOffset;
 }
 
+/** A log of five frames in the segments 0, 2 and 4, whose machine lost power after the last one was acknowledged. */
+export async function crashAfterFiveFrames(): Promise<TestBench> {
+  const bench = createBench();
+  const { log } = await bench.open({ segmentBytes: 110 });
+  for (let count = 0; count < 5; count++) {
+    appendFrames(log, 1);
+    await bench.clock.until(log.whenDurable(log.endOffset));
+  }
+  bench.disk.crash('unsynced');
+  return bench;
+}
+
 export function bytesOf(chunks: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(chunks.reduce((total, chunk) => total + chunk.length, 0));
   let at = 0;
