@@ -1,10 +1,10 @@
-import { mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Disk, DiskError, nextTurn } from '@streambus/runtime';
 import { createNodeDisk, nodeClock, nodeRandom } from '@streambus/runtime/node';
 import { createMemoryDisk, type DiskLoss, type DiskOperation } from '@streambus/runtime/testing';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { makeTemporaryDirectory } from '@streambus-testing/processes';
+import { describe, expect, it } from 'vitest';
 import { type ObjectStore, openDirectoryStore } from '../src/index.ts';
 import { objectStoreCompliance } from '../src/testing/index.ts';
 
@@ -98,9 +98,8 @@ describe('a directory on a file system without hard links', () => {
 });
 
 it.each([true, false])('fails while its file system is unmounted (the mount point stays: %s)', async (stays) => {
-  const root = mkdtempSync(join(tmpdir(), 'object-store-'));
-  onTestFinished(() => rmSync(root, { recursive: true }));
-  const [mounted, away] = [join(root, 'mounted'), join(root, 'away')];
+  await using root = await makeTemporaryDirectory();
+  const [mounted, away] = [join(root.path, 'mounted'), join(root.path, 'away')];
   mkdirSync(mounted);
   const store = openDirectoryStore(mounted, { disk: createNodeDisk(), clock: nodeClock, random: nodeRandom });
   await store.put('a/b', one);

@@ -1,11 +1,11 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { link, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { link, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createNodeDisk } from '@streambus/runtime/node';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { makeTestDirectory } from './temporary-directory.ts';
 
 const newPidNamespace = ['unshare', '--pid', '--fork', '--mount-proc', '--kill-child'];
 const hasNamespaces = spawnSync('unshare', [...newPidNamespace.slice(1), 'true']).status === 0;
@@ -21,12 +21,10 @@ describe('the lock of createNodeDisk between processes', () => {
   let directory: string;
   let path: string;
 
-  beforeEach(async () => {
-    directory = await mkdtemp(join(tmpdir(), 'streambus-lock-'));
+  beforeEach(() => {
+    directory = makeTestDirectory();
     path = join(directory, 'lock');
   });
-
-  afterEach(() => rm(directory, { recursive: true, force: true }));
 
   /** Tries to take the lock in another process; its output begins with `locked`, or is the refusal. */
   function lockElsewhere({ prefix = [] as readonly string[], prelude = '' } = {}): ChildProcess {

@@ -1,16 +1,15 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
+import { makeTestDirectory } from './temporary-directory.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 const biome = join(root, 'node_modules/@biomejs/biome/bin/biome');
 
 /** Lints the files with the repository's configuration, and returns the paths of those that violate a ban. */
 function refused(files: readonly (readonly [path: string, text: string])[]): string[] {
-  const cwd = mkdtempSync(join(tmpdir(), 'streambus-bans-'));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const cwd = makeTestDirectory();
   for (const file of ['.gitignore', 'biome.json', 'testing/checks/house/bans.jsonc', 'testing/checks/house/bans.grit'])
     cpSync(join(root, file), join(cwd, file));
   for (const [path, text] of files) {

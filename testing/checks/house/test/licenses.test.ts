@@ -1,16 +1,15 @@
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { collectNotices, noticesName } from '../../../../scripts/third-party-notices.ts';
 import { manifestOf, root } from '../../../../scripts/verify/command.ts';
 import { missingLicenses } from '../../../../scripts/verify/licenses.ts';
+import { makeTestDirectory } from './temporary-directory.ts';
 
 let directory: string;
 
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'licenses-'));
-  return () => rmSync(directory, { recursive: true });
+  directory = makeTestDirectory();
 });
 
 function write(path: string, files: Readonly<Record<string, string>>): void {

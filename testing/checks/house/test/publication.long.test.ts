@@ -1,13 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { isPublished } from '../../../../scripts/publication/addresses.ts';
 import { toPublished } from '../../../../scripts/publication/published-texts.ts';
 import { readTexts } from '../../../../scripts/publication/texts.ts';
 import { checkUnpublished } from '../src/publication-rules.ts';
 import { describeViolations } from '../src/repository.ts';
+import { makeTestDirectory } from './temporary-directory.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 const texts = readTexts(root);
@@ -22,8 +22,7 @@ describe.skipIf(published)('this repository (needs packages that are not publish
   });
 
   it('is switched to the published names by one command', () => {
-    const copy = mkdtempSync(join(tmpdir(), 'publication-'));
-    onTestFinished(() => rmSync(copy, { recursive: true }));
+    const copy = makeTestDirectory();
     for (const { path, text } of texts.filter(({ text }) => /streambus/i.test(text))) {
       mkdirSync(dirname(join(copy, path)), { recursive: true });
       writeFileSync(join(copy, path), text);

@@ -1,14 +1,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { closingLine } from '../../../../scripts/closing-line.mjs';
 import { planTests, saveResults } from '../../../../scripts/test/package-results.ts';
+import { makeTestDirectory } from './temporary-directory.ts';
 
 const toolchain = new URL('../../../../scripts/toolchain.mjs', import.meta.url).href;
 
@@ -24,8 +23,7 @@ describe('the closing line of npm test', () => {
 });
 
 it('npm test skips a package only if all of its files have passed, and still counts its tests', () => {
-  const cache = mkdtempSync(join(tmpdir(), 'streambus-results-'));
-  onTestFinished(() => rmSync(cache, { recursive: true }));
+  const cache = makeTestDirectory();
   const packages = ['raft', 'raft-node', 'log'].map((directory) => ({ directory, resultFile: join(cache, directory) }));
   expect(planTests(packages, false).stale).toEqual(packages);
   const passed = { passed: 2, skipped: 0, skips: [] };

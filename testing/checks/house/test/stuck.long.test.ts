@@ -1,11 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempDisposableSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
+import { makeTestDirectory } from './temporary-directory.ts';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 
@@ -44,8 +45,7 @@ it.concurrent.each([
 });
 
 it('a stuck file ends only its own worker', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'streambus-stuck-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = makeTestDirectory();
   writeFileSync(join(directory, 'stuck.test.mjs'), "it('spins', () => { for (;;); });");
   const mark = "(await import('node:fs')).writeFileSync(new URL('./ran', import.meta.url), '')";
   writeFileSync(join(directory, 'later.test.mjs'), `it('runs', async () => ${mark});`);
