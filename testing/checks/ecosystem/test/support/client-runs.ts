@@ -24,7 +24,9 @@ export class ClientRuns {
   }
 
   async expectSuccess(client: Client, context: TestContext): Promise<void> {
-    await this.#runs.get(client)?.catch((thrown: unknown) => {
+    const run = this.#runs.get(client);
+    if (run === undefined) throw new Error(`${client.name} never began`);
+    await run.catch((thrown: unknown) => {
       if (thrown instanceof MissingError) skipMissing(context, thrown);
       const lines = this.brokerLines.filter((line, at, all) => at >= all.length - 30 || line.includes('now led by'));
       const message = `${String(thrown).slice(0, 500)}\nchanges of leaders, and last lines:\n${lines.join('\n')}`;
