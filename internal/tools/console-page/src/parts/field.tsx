@@ -1,3 +1,4 @@
+import type { Signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 
 /** A form field with its name above, and a hint below. */
@@ -35,5 +36,35 @@ export function Check({
       {children}
       <span>{label}</span>
     </label>
+  );
+}
+
+/** A {@link Check} whose state is in a signal. */
+export function Toggle({ label, isOn }: { readonly label: string; readonly isOn: Signal<boolean> }) {
+  return (
+    <Check label={label}>
+      <input
+        type="checkbox"
+        checked={isOn.value}
+        onChange={({ currentTarget }) => {
+          isOn.value = currentTarget.checked;
+        }}
+      />
+    </Check>
+  );
+}
+
+/** A search box that writes to `text` with every keystroke. */
+export function SearchField({ label, text }: { readonly label: string; readonly text: Signal<string> }) {
+  return (
+    <input
+      type="search"
+      aria-label={label}
+      placeholder={label}
+      value={text.value}
+      onInput={({ currentTarget }) => {
+        text.value = currentTarget.value;
+      }}
+    />
   );
 }

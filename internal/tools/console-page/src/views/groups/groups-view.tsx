@@ -3,6 +3,7 @@ import type { GroupPage, GroupSummary } from '@streambus/console/schemas';
 import { useResource } from '../../api/resource.ts';
 import { EmptyState } from '../../parts/empty-state.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
+import { SearchField } from '../../parts/field.tsx';
 import { nameAll } from '../../parts/format.ts';
 import { PageHead } from '../../parts/page-head.tsx';
 import { QueueBadge } from '../../parts/queue-badge.tsx';
@@ -60,15 +61,7 @@ export function GroupsView() {
     <>
       <PageHead title="Groups" />
       <div class="toolbar">
-        <input
-          type="search"
-          aria-label="Search groups"
-          placeholder="Search groups"
-          value={search.value}
-          onInput={({ currentTarget }) => {
-            search.value = currentTarget.value;
-          }}
-        />
+        <SearchField label="Search groups" text={search} />
         <select
           aria-label="Type"
           value={type.value}

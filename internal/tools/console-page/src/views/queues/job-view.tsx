@@ -9,6 +9,7 @@ import { CopyButton } from '../../parts/snippet.tsx';
 import { Text } from '../../parts/text.tsx';
 import { Time, timeZone } from '../../parts/time.tsx';
 import { linkTo, type ViewProperties } from '../../shell/router.ts';
+import { Fact } from '../lists/figures.tsx';
 import { bestFormat, show } from '../records/content.ts';
 import { Preview } from '../records/preview.tsx';
 import { actionsOfJob, pathOfQueue } from './job-actions.ts';
@@ -84,60 +85,30 @@ function Details({
   return (
     <>
       <dl class="facts">
-        <div>
-          <dt>Failed attempts</dt>
-          <dd>{job.attempts}</dd>
-        </div>
-        {job.maxAttempts !== null && (
-          <div>
-            <dt>Maximum attempts</dt>
-            <dd>{job.maxAttempts}</dd>
-          </div>
-        )}
-        {duration !== null && (
-          <div>
-            <dt>Duration</dt>
-            <dd>{duration}</dd>
-          </div>
-        )}
-        {job.crashes !== null && (
-          <div>
-            <dt>Crashes</dt>
-            <dd>{job.crashes}</dd>
-          </div>
-        )}
+        <Fact name="Failed attempts">{job.attempts}</Fact>
+        {job.maxAttempts !== null && <Fact name="Maximum attempts">{job.maxAttempts}</Fact>}
+        {duration !== null && <Fact name="Duration">{duration}</Fact>}
+        {job.crashes !== null && <Fact name="Crashes">{job.crashes}</Fact>}
         {job.key !== null && (
-          <div>
-            <dt>Key</dt>
-            <dd>
-              <KeyLink queue={queue} value={job.key} canSelectJobs={canSelectJobs} />{' '}
-              <span class="faint">({job.keyConcurrency} at a time)</span>
-            </dd>
-          </div>
+          <Fact name="Key">
+            <KeyLink queue={queue} value={job.key} canSelectJobs={canSelectJobs} />{' '}
+            <span class="faint">({job.keyConcurrency} at a time)</span>
+          </Fact>
         )}
         {job.worker !== null && (
-          <div>
-            <dt>Worker</dt>
-            <dd>
-              <Worker job={job} />
-            </dd>
-          </div>
+          <Fact name="Worker">
+            <Worker job={job} />
+          </Fact>
         )}
         {times.map(
           ([title, ms]) =>
             ms !== null && (
-              <div key={title}>
-                <dt>{title}</dt>
-                <dd>
-                  <Time ms={ms} />
-                </dd>
-              </div>
+              <Fact key={title} name={title}>
+                <Time ms={ms} />
+              </Fact>
             ),
         )}
-        <div>
-          <dt>Time zone</dt>
-          <dd>{timeZone}</dd>
-        </div>
+        <Fact name="Time zone">{timeZone}</Fact>
       </dl>
       {job.error !== null && job.cancelledMs === null && (
         <Block title="Last error" text={errorText(job.error, job.stack)} />

@@ -14,7 +14,7 @@ import { notify } from '../../parts/notices.tsx';
 import { PageHead } from '../../parts/page-head.tsx';
 import { Text } from '../../parts/text.tsx';
 import { linkTo, type ViewProperties } from '../../shell/router.ts';
-import { formatRate } from '../lists/figures.tsx';
+import { Fact, formatRate } from '../lists/figures.tsx';
 import { completionRate, type QueueSample } from './completion-rate.ts';
 import { pathOfQueue } from './job-actions.ts';
 import { jobStates, statesOf } from './job-states.tsx';
@@ -136,36 +136,18 @@ function Overview({
   const { counts, rateLimit } = status;
   return (
     <dl class="facts">
-      <div>
-        <dt>Workers</dt>
-        <dd>
-          <WorkerCount status={status} />
-        </dd>
-      </div>
-      <div>
-        <dt>Completed</dt>
-        <dd>{rate !== null ? formatRate(rate) : status.completed === null ? 'unknown' : 'measuring…'}</dd>
-      </div>
-      <div>
-        <dt>Longest wait</dt>
-        <dd>{counts.waiting > 0 ? formatDuration(status.oldestWaitingMs) : '–'}</dd>
-      </div>
-      {Boolean(status.heldJobs) && (
-        <div>
-          <dt>Behind a hold</dt>
-          <dd>{countOf(status.heldJobs ?? 0, 'job')}</dd>
-        </div>
-      )}
-      <div>
-        <dt>Rate limit</dt>
-        <dd>
-          {rateLimit === null ? 'none' : `${countOf(rateLimit.max, 'job')} per ${formatDuration(rateLimit.perMs)}`}
-        </dd>
-      </div>
-      <div>
-        <dt>Size</dt>
-        <dd>{formatBytes(status.bytes)}</dd>
-      </div>
+      <Fact name="Workers">
+        <WorkerCount status={status} />
+      </Fact>
+      <Fact name="Completed">
+        {rate !== null ? formatRate(rate) : status.completed === null ? 'unknown' : 'measuring…'}
+      </Fact>
+      <Fact name="Longest wait">{counts.waiting > 0 ? formatDuration(status.oldestWaitingMs) : '–'}</Fact>
+      {Boolean(status.heldJobs) && <Fact name="Behind a hold">{countOf(status.heldJobs ?? 0, 'job')}</Fact>}
+      <Fact name="Rate limit">
+        {rateLimit === null ? 'none' : `${countOf(rateLimit.max, 'job')} per ${formatDuration(rateLimit.perMs)}`}
+      </Fact>
+      <Fact name="Size">{formatBytes(status.bytes)}</Fact>
     </dl>
   );
 }

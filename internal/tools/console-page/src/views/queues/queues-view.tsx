@@ -4,6 +4,7 @@ import { useResource } from '../../api/resource.ts';
 import { Badge } from '../../parts/badge.tsx';
 import { EmptyState } from '../../parts/empty-state.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
+import { SearchField } from '../../parts/field.tsx';
 import { formatCount, formatDuration } from '../../parts/format.ts';
 import { PageHead } from '../../parts/page-head.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
@@ -57,15 +58,7 @@ export function QueuesView() {
     <>
       <PageHead title="Queues" />
       <div class="toolbar">
-        <input
-          type="search"
-          aria-label="Search queues"
-          placeholder="Search queues"
-          value={search.value}
-          onInput={({ currentTarget }) => {
-            search.value = currentTarget.value;
-          }}
-        />
+        <SearchField label="Search queues" text={search} />
       </div>
       <ErrorText error={error.value} />
       {page?.queues.length === 0 && (

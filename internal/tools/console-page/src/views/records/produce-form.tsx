@@ -2,7 +2,7 @@ import { useSignal } from '@preact/signals';
 import type { FoundRecord, NewRecord, ProducedRecord, RecordBytes } from '@streambus/console/schemas';
 import type { ComponentChildren } from 'preact';
 import { FormDialog } from '../../parts/dialog.tsx';
-import { Check, Field } from '../../parts/field.tsx';
+import { Field, Toggle } from '../../parts/field.tsx';
 import { countOf, formatCount } from '../../parts/format.ts';
 import { notify } from '../../parts/notices.tsx';
 import { contentBySchema, SchemaChoiceFields, textBySchema, useSchemaChoice } from './record-schema.tsx';
@@ -112,17 +112,7 @@ export function ProduceForm({
           </select>
         </Field>
       </div>
-      {isKeyHidden && (
-        <Check label="Without the key">
-          <input
-            type="checkbox"
-            checked={isWithoutKey.value}
-            onChange={({ currentTarget }) => {
-              isWithoutKey.value = currentTarget.checked;
-            }}
-          />
-        </Check>
-      )}
+      {isKeyHidden && <Toggle label="Without the key" isOn={isWithoutKey} />}
       {keySchema.subject.value !== '' && <SchemaChoiceFields choice={keySchema} />}
       <SchemaChoiceFields choice={valueSchema} />
       <Field label="Value">
@@ -135,15 +125,7 @@ export function ProduceForm({
           defaultValue={textBySchema(valueSchema, model?.value) ?? textOf(model?.value)}
         />
       </Field>
-      <Check label="Tombstone: no value, which deletes the key on a compacted topic">
-        <input
-          type="checkbox"
-          checked={isTombstone.value}
-          onChange={({ currentTarget }) => {
-            isTombstone.value = currentTarget.checked;
-          }}
-        />
-      </Check>
+      <Toggle label="Tombstone: no value, which deletes the key on a compacted topic" isOn={isTombstone} />
       <HeaderFields
         headers={headers.value}
         onChange={(changed) => {

@@ -8,6 +8,7 @@ import { notify } from '../../parts/notices.tsx';
 import { Text } from '../../parts/text.tsx';
 import { Time, timeZone } from '../../parts/time.tsx';
 import { linkTo } from '../../shell/router.ts';
+import { Facts } from '../lists/figures.tsx';
 import { hasCut, previewOf } from './content.ts';
 import { ContentView } from './content-view.tsx';
 import { type LetterState, readDeadLetter, resolveLetter } from './dead-letters.ts';
@@ -38,7 +39,7 @@ export function RecordDetails({
   });
   return (
     <div class="record-details">
-      <Facts record={record} />
+      <RecordFacts record={record} />
       <ErrorText error={error.value} />
       {whole === undefined && error.value === undefined && <p class="faint">Loading …</p>}
       {whole !== undefined && (
@@ -82,7 +83,7 @@ export function LetterBadge({ state }: { readonly state: LetterState }) {
   return <Badge tone={tones[state]}>{state}</Badge>;
 }
 
-function Facts({ record }: { readonly record: FoundRecord }) {
+function RecordFacts({ record }: { readonly record: FoundRecord }) {
   const { producer } = record;
   const facts = [
     [`Time, ${timeZone}`, <Time key="time" ms={record.timeMs} />],
@@ -94,22 +95,13 @@ function Facts({ record }: { readonly record: FoundRecord }) {
     ['Leader epoch', record.leaderEpoch],
     ...(producer === null
       ? []
-      : [
+      : ([
           ['Producer', `${producer.id}, epoch ${producer.epoch}`],
           ['Sequence', producer.sequence],
           ['Transaction', producer.isTransactional ? 'yes' : 'no'],
-        ]),
+        ] as const)),
   ] as const;
-  return (
-    <dl class="facts">
-      {facts.map(([name, value]) => (
-        <div key={name}>
-          <dt>{name}</dt>
-          <dd>{value}</dd>
-        </div>
-      ))}
-    </dl>
-  );
+  return <Facts facts={facts} />;
 }
 
 function Headers({ headers }: Pick<FoundRecord, 'headers'>) {

@@ -5,6 +5,7 @@ import { PageHead } from '../../parts/page-head.tsx';
 import { CopyButton } from '../../parts/snippet.tsx';
 import { Text } from '../../parts/text.tsx';
 import { linkTo, type ViewProperties } from '../../shell/router.ts';
+import { Fact } from '../lists/figures.tsx';
 import { formatNames } from './format-names.ts';
 
 /** A subject: one version of its schema, and what changed since another one. */
@@ -101,23 +102,14 @@ function Version({
     <>
       <div class="facts">
         <dl class="facts">
-          <div>
-            <dt>Format</dt>
-            <dd>{formatNames[found.type]}</dd>
-          </div>
-          <div>
-            <dt>Schema id</dt>
-            <dd>{found.id}</dd>
-          </div>
+          <Fact name="Format">{formatNames[found.type]}</Fact>
+          <Fact name="Schema id">{found.id}</Fact>
           {found.references.map((reference) => (
-            <div key={reference.name}>
-              <dt>Uses</dt>
-              <dd>
-                <a href={linkTo(['schemas', reference.subject], { version: `${reference.version}` })}>
-                  <Text value={reference.name} />
-                </a>
-              </dd>
-            </div>
+            <Fact key={reference.name} name="Uses">
+              <a href={linkTo(['schemas', reference.subject], { version: `${reference.version}` })}>
+                <Text value={reference.name} />
+              </a>
+            </Fact>
           ))}
         </dl>
         <CopyButton text={found.text} />

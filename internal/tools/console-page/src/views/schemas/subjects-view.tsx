@@ -3,6 +3,7 @@ import type { SubjectPage, SubjectSummary } from '@streambus/console/schemas';
 import { useResource } from '../../api/resource.ts';
 import { EmptyState } from '../../parts/empty-state.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
+import { SearchField } from '../../parts/field.tsx';
 import { PageHead } from '../../parts/page-head.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
 import { Text } from '../../parts/text.tsx';
@@ -38,15 +39,7 @@ export function SubjectsView() {
     <>
       <PageHead title="Schemas" />
       <div class="toolbar">
-        <input
-          type="search"
-          aria-label="Search subjects"
-          placeholder="Search subjects"
-          value={search.value}
-          onInput={({ currentTarget }) => {
-            search.value = currentTarget.value;
-          }}
-        />
+        <SearchField label="Search subjects" text={search} />
       </div>
       <ErrorText error={error.value} />
       {page?.isRestricted === true && search.value === '' && <NoPermission kind="subject" />}

@@ -6,7 +6,7 @@ import { Badge } from '../../parts/badge.tsx';
 import { FormDialog } from '../../parts/dialog.tsx';
 import { EmptyState } from '../../parts/empty-state.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
-import { Check, Field } from '../../parts/field.tsx';
+import { Field, SearchField, Toggle } from '../../parts/field.tsx';
 import { formatBytes, formatDuration } from '../../parts/format.ts';
 import { notify } from '../../parts/notices.tsx';
 import { Table } from '../../parts/table.tsx';
@@ -77,15 +77,7 @@ export function SettingsTable({
   return (
     <>
       <div class="toolbar">
-        <input
-          type="search"
-          aria-label="Search settings"
-          placeholder="Search settings"
-          value={search.value}
-          onInput={({ currentTarget }) => {
-            search.value = currentTarget.value;
-          }}
-        />
+        <SearchField label="Search settings" text={search} />
       </div>
       <ErrorText error={error.value} />
       {value.value !== undefined && settings.length === 0 && <EmptyState title="No settings to show" />}
@@ -160,17 +152,7 @@ function SettingDialog({
           <input name="value" value={value ?? ''} disabled={isRemoved.value} autocomplete="off" spellcheck={false} />
         )}
       </Field>
-      {canRemove && (
-        <Check label="Remove this value, so that the default applies">
-          <input
-            type="checkbox"
-            checked={isRemoved.value}
-            onChange={({ currentTarget }) => {
-              isRemoved.value = currentTarget.checked;
-            }}
-          />
-        </Check>
-      )}
+      {canRemove && <Toggle label="Remove this value, so that the default applies" isOn={isRemoved} />}
     </FormDialog>
   );
 }

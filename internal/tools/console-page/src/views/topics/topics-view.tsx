@@ -4,7 +4,7 @@ import { useResource } from '../../api/resource.ts';
 import { Badge } from '../../parts/badge.tsx';
 import { EmptyState } from '../../parts/empty-state.tsx';
 import { ErrorText } from '../../parts/error-text.tsx';
-import { Check } from '../../parts/field.tsx';
+import { SearchField, Toggle } from '../../parts/field.tsx';
 import { formatCount } from '../../parts/format.ts';
 import { PageHead } from '../../parts/page-head.tsx';
 import { QueueBadge } from '../../parts/queue-badge.tsx';
@@ -126,24 +126,8 @@ export function TopicsView() {
     <>
       <PageHead title="Topics">{create}</PageHead>
       <div class="toolbar">
-        <input
-          type="search"
-          aria-label="Search topics"
-          placeholder="Search topics"
-          value={search.value}
-          onInput={({ currentTarget }) => {
-            search.value = currentTarget.value;
-          }}
-        />
-        <Check label="Internal topics">
-          <input
-            type="checkbox"
-            checked={isInternal.value}
-            onChange={({ currentTarget }) => {
-              isInternal.value = currentTarget.checked;
-            }}
-          />
-        </Check>
+        <SearchField label="Search topics" text={search} />
+        <Toggle label="Internal topics" isOn={isInternal} />
       </div>
       <ErrorText error={list.error.value ?? figures.error.value} />
       {page?.topics.length === 0 &&
