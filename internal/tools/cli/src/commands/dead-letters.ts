@@ -20,7 +20,7 @@ import { explain, requireTopics } from '../client/unknown-topic.ts';
 import { countOption, onlyOnce } from '../options/options.ts';
 import { toWarning, warnOrRefuse } from '../options/strict.ts';
 import { printResult } from '../output/result.ts';
-import { formatTable, toCell } from '../output/table.ts';
+import { formatTable, shorten, toCell } from '../output/table.ts';
 import { advise, type OnWarning } from '../output/warning.ts';
 import { toJsonText } from '../records/json-notation.ts';
 import type { ConsumedRecord } from '../records/record.ts';
@@ -46,7 +46,6 @@ what was sent or dismissed, also in the console, so a replay sends the rest.
 
 Examples:`;
 
-const maxShownCharacters = 60;
 /** Of the reasons or the sources in one message. */
 const maxShownItems = 10;
 /** Longer than an election takes after a broker has crashed. */
@@ -275,8 +274,10 @@ function kindOf({ source, isReplayed, isDismissed }: DeadLetter): string {
 /** The message and the last cause, which is the deepest. */
 function summarizeError(message: string | null, cause: string | null): string {
   const deepest = cause?.split('\nCaused by: ').slice(1).at(-1);
-  if (deepest === undefined) return cut(message || cause || '-');
-  return cause?.includes(`\nCaused by: ${message}`) ? cut(deepest) : `${cut(message ?? '-')}: ${cut(deepest)}`;
+  if (deepest === undefined) return shorten(message || cause || '-');
+  return cause?.includes(`\nCaused by: ${message}`)
+    ? shorten(deepest)
+    : `${shorten(message ?? '-')}: ${shorten(deepest)}`;
 }
 
 function toTable(letters: readonly ReturnType<typeof toJson>[]): string {
@@ -286,7 +287,7 @@ function toTable(letters: readonly ReturnType<typeof toJson>[]): string {
       time,
       source === null ? '-' : `${source.topic}-${source.partition}@${source.offset}`,
       group ?? '-',
-      cut(typeof key === 'string' ? key : (key?.base64 ?? '-')),
+      shorten(typeof key === 'string' ? key : (key?.base64 ?? '-')),
       summarizeError(message, cause),
     ],
   );
@@ -312,8 +313,4 @@ function toJson(
     value: toJsonText(value),
     ...(omitted && { omitted }),
   };
-}
-
-function cut(text: string): string {
-  return text.length > maxShownCharacters ? `${text.slice(0, maxShownCharacters)}…` : text;
 }

@@ -8,7 +8,7 @@ import { readConnection } from '../client/connection.ts';
 import { createTransport } from '../client/transport.ts';
 import { countOption } from '../options/options.ts';
 import { printResult } from '../output/result.ts';
-import { formatTable } from '../output/table.ts';
+import { formatTable, shorten } from '../output/table.ts';
 import { advise } from '../output/warning.ts';
 
 const examples = `
@@ -18,7 +18,6 @@ Examples:
   streambus delayed delete mails 3-1042`;
 
 const maxListed = 1000;
-const maxShownCharacters = 60;
 
 type DelayedRecord = ResponseOf<typeof manageDelayedRecords>['records'][number];
 type Request = Omit<RequestInputOf<typeof manageDelayedRecords>, 'action'>;
@@ -47,8 +46,8 @@ function defineList(command: Command, context: CliContext): void {
       id,
       due,
       String(partition),
-      cut(key),
-      cut(value),
+      shorten(key ?? '-'),
+      shorten(value ?? '-'),
     ]);
     const table = formatTable(['ID', 'DUE', 'PARTITION', 'KEY', 'VALUE'], rows);
     printResult(context, options, records, rows.length === 0 ? 'there are no delayed records\n' : table);
@@ -103,9 +102,4 @@ function toJson({ queue, offset, partition, dueMs, batch }: DelayedRecord) {
     bytes === null || bytes === undefined ? null : Buffer.from(bytes).toString();
   const due = new Date(dueMs).toISOString();
   return { id: `${queue}-${offset}`, due, partition, key: text(record?.key), value: text(record?.value) };
-}
-
-function cut(text: string | null): string {
-  if (text === null) return '-';
-  return text.length > maxShownCharacters ? `${text.slice(0, maxShownCharacters)}…` : text;
 }

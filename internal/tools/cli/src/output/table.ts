@@ -19,3 +19,8 @@ export function formatTable(headings: readonly string[], rows: readonly (readonl
 export function toCell(text: string): string {
   return toTerminalText(text).replaceAll('\n', '\\n').replaceAll('\t', '\\t');
 }
+
+/** Cuts a long text, so that its column stays narrow. */
+export function shorten(text: string, maxCharacters = 60): string {
+  return text.length > maxCharacters ? `${text.slice(0, maxCharacters)}…` : text;
+}

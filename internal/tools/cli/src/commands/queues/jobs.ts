@@ -14,7 +14,7 @@ import { addCommonOptions, type CommonOptions } from '../../client/common-option
 import { withQueue } from '../../client/queues.ts';
 import { countOption } from '../../options/options.ts';
 import { printResult } from '../../output/result.ts';
-import { formatTable } from '../../output/table.ts';
+import { formatTable, shorten } from '../../output/table.ts';
 import { advise } from '../../output/warning.ts';
 import { keyFilter, withKey } from './job-options.ts';
 import {
@@ -140,5 +140,5 @@ function columnsOf(state: JobsOptions['state'], jobs: readonly ShownJob[]): read
 
 function cut(text: string | null | undefined): string | null {
   if (text === null || text === undefined) return null;
-  return text.length > maxShownCharacters ? `${text.slice(0, maxShownCharacters)}…` : text;
+  return shorten(text, maxShownCharacters);
 }
