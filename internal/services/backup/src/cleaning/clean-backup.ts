@@ -1,6 +1,6 @@
 import type { MetadataState, Topic } from '@streambus/metadata';
 import { isStoreError, type ListedObject, type ObjectStore } from '@streambus/object-store';
-import { type Clock, createTurns, partitionKey } from '@streambus/runtime';
+import { type Clock, createTurns, getOrSet, partitionKey } from '@streambus/runtime';
 import {
   beforeTime,
   metadataPrefix,
@@ -179,9 +179,7 @@ async function findUnneeded(
   const byPartition = new Map<string, StoredSegment[]>();
   for (const segment of segments) {
     const key = partitionKey(segment.name.topicId, segment.name.partition);
-    const own = byPartition.get(key) ?? [];
-    byPartition.set(key, own);
-    own.push(segment);
+    getOrSet(byPartition, key, () => []).push(segment);
     if (turns.isOver()) await turns.next();
   }
   const unneeded: string[] = [];

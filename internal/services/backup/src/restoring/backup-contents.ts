@@ -1,7 +1,7 @@
 import { isInternalTopic, schemasTopicName } from '@streambus/kafka';
 import { contentOf, emptySortedMap, idForOutside, type MetadataState, stateFromContent } from '@streambus/metadata';
 import type { ListedObject, ObjectStore } from '@streambus/object-store';
-import { partitionKey } from '@streambus/runtime';
+import { getOrSet, partitionKey } from '@streambus/runtime';
 import { BackupError, isDamage } from '../format/backup-error.ts';
 import { readIdentity } from '../format/identity-object.ts';
 import { recentPrefix, segmentsPrefix, timeOf } from '../format/keys.ts';
@@ -108,9 +108,7 @@ export async function readContents(store: ObjectStore, selection: BackupSelectio
     const { name } = segment;
     if (name.savedMs > untilMs || !metadata.topicNamesById.has(name.topicId)) continue;
     const partition = partitionKey(name.topicId, name.partition);
-    const own = segments.get(partition) ?? [];
-    segments.set(partition, own);
-    own.push(segment);
+    getOrSet(segments, partition, () => []).push(segment);
   }
   const savedMs = lastUploadMs(found, newest);
   return {

@@ -1,5 +1,6 @@
 import { markerEpoch } from '@streambus/coordinator';
 import type { OpenTransaction } from '@streambus/kafka';
+import { getOrSet } from '@streambus/runtime';
 import { type Decisions, includes, type SavedTransaction, type SettledPartition } from './match-decisions.ts';
 import { decisionId, type FoundMarker, identifiesDecision } from './transaction-tail.ts';
 
@@ -39,9 +40,7 @@ export class DecisionMatcher {
         // Compaction may have removed a later marker.
         const isLast = marker !== undefined && tail.lastGapOffset < marker.markerOffset;
         const step = isFirst ? 'next' : isLast ? 'marker' : 'ended';
-        const own = this.#searches.get(producerId) ?? [];
-        this.#searches.set(producerId, own);
-        own.push({ partition, open, marker, step, isMarkerFound: false });
+        getOrSet(this.#searches, producerId, () => []).push({ partition, open, marker, step, isMarkerFound: false });
       }
     }
   }

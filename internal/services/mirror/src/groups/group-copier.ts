@@ -1,6 +1,6 @@
 import { partitionName } from '@streambus/client/admin';
 import { protocolError } from '@streambus/client/parts';
-import { mapLimited } from '@streambus/runtime';
+import { getOrSet, mapLimited } from '@streambus/runtime';
 import type { MirrorDefinition } from '../definition/mirror-definition.ts';
 import { createNameFilter, literalNames } from '../definition/name-patterns.ts';
 import type {
@@ -227,9 +227,7 @@ export class GroupCopier {
   }
 
   #copiedOf({ groupId }: Group): Map<string, number> {
-    const copied = this.#copied.get(groupId) ?? new Map<string, number>();
-    this.#copied.set(groupId, copied);
-    return copied;
+    return getOrSet(this.#copied, groupId, () => new Map<string, number>());
   }
 
   /**

@@ -1,6 +1,6 @@
 import { consumerProtocolAssignment, decodeMessage, KafkaError, offsetsTopicName } from '@streambus/kafka';
 import type { Topic } from '@streambus/metadata';
-import { mapInTurns, mapLimited, rethrowProgrammingError } from '@streambus/runtime';
+import { getOrSet, mapInTurns, mapLimited, rethrowProgrammingError } from '@streambus/runtime';
 import type { ServiceContext } from '@streambus/service';
 import type { Group, GroupPartitions, MirroredGroups, OffsetToCommit } from '../ports/dependencies.ts';
 
@@ -222,9 +222,7 @@ async function moveConsumerGroups(
     const stored = coordinator.fetchOffsets({ groupId, topics: [{ name: topic, partitionIndexes: [partition] }] });
     // Applications keep their own state there, which does not apply to an earlier offset.
     const metadata = offset > before ? (stored.topics[0]?.partitions[0]?.metadata ?? '') : '';
-    const own = moved.get(groupId) ?? [];
-    moved.set(groupId, own);
-    own.push({ topic, partition, offset, metadata });
+    getOrSet(moved, groupId, () => []).push({ topic, partition, offset, metadata });
   }
   const unmoved = await mapLimited(clock, [...moved], maxConcurrent, async ([groupId, offsets]) =>
     (await commit(context, { groupId, type: 'consumer' }, offsets)) === undefined ? [] : [groupId],
