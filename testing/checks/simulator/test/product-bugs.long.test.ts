@@ -11,14 +11,14 @@ vi.setConfig({ testTimeout: 900_000 });
  */
 const knownSeeds: Readonly<Record<string, number>> = {
   'empty-listing-expires': 320,
-  'losses-not-logged': 23,
+  'losses-not-logged': 25,
   'empty-abort-hides': 34,
   'stop-at-stable-offset': 58,
   'cleaning-by-old-metadata': 10_346,
   'marker-repeated': 489,
   'journal-trusts-values': 34,
-  'stop-aborts-committed': 58,
-  'failover-reuses-schema-ids': 50,
+  'stop-aborts-committed': 120,
+  'failover-reuses-schema-ids': 165,
   'new-disk-restarts-at-zero': 2246,
   'deleted-tail-unsaved': 57,
   'failback-repeats-runs': 212,
