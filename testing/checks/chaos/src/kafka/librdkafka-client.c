@@ -264,25 +264,12 @@ static void consume(const char *bootstrap, int is_alone, double life_ms) {
   fflush(stdout);
 }
 
-/* Starts each stopped partition at a logical offset, which librdkafka resolves with ListOffsets. Returns their number. */
-static int start_at_beginning(rd_kafka_topic_t **topics, rd_kafka_queue_t *queue) {
-  int started = 0;
-  for (int i = 0; i < place_count; i++) {
-    if (places[i].is_owned) continue;
-    printf("assigned %lld %s %s %s/%d\n", now_ns(), name, group, places[i].topic, places[i].partition);
-    if (rd_kafka_consume_start_queue(topics[i], places[i].partition, RD_KAFKA_OFFSET_BEGINNING, queue) != 0)
-      die("it cannot start", rd_kafka_err2str(rd_kafka_last_error()));
-    places[i].is_owned = 1;
-    started++;
-  }
-  return started;
-}
-
 /*
- * Tests ListOffsets throughout a run. A partition stops after one record, so the jump back that find_starts avoids cannot
- * show. The program ends only when every start has delivered its record, so a lookup that never succeeds is a finding too.
+ * Tests ListOffsets. Each round needs a new client, because librdkafka takes the beginning of a partition from its last
+ * Fetch response if it has one. A partition stops after one record, so the jump back that find_starts avoids cannot show.
+ * A round ends only when every partition has delivered its record, so a lookup that never succeeds is a finding too.
  */
-static int rewind_repeatedly(const char *bootstrap) {
+static void read_first_records(const char *bootstrap) {
   rd_kafka_conf_t *conf = rd_kafka_conf_new();
   set(conf, "auto.offset.reset", "earliest");
   set(conf, "max.partition.fetch.bytes", "1024");
@@ -290,28 +277,29 @@ static int rewind_repeatedly(const char *bootstrap) {
   rd_kafka_t *client = create(RD_KAFKA_CONSUMER, conf, bootstrap);
   rd_kafka_queue_t *queue = rd_kafka_queue_new(client);
   rd_kafka_topic_t *topics[MAX_PLACES];
-  for (int i = 0; i < place_count; i++) topics[i] = rd_kafka_topic_new(client, places[i].topic, NULL);
-  for (int waiting = start_at_beginning(topics, queue); !is_ending || waiting > 0; fflush(stdout)) {
+  for (int i = 0; i < place_count; i++) {
+    topics[i] = rd_kafka_topic_new(client, places[i].topic, NULL);
+    printf("assigned %lld %s %s %s/%d\n", now_ns(), name, group, places[i].topic, places[i].partition);
+    if (rd_kafka_consume_start_queue(topics[i], places[i].partition, RD_KAFKA_OFFSET_BEGINNING, queue) != 0)
+      die("it cannot start", rd_kafka_err2str(rd_kafka_last_error()));
+  }
+  for (int waiting = place_count; waiting > 0; fflush(stdout)) {
     rd_kafka_poll(client, 0);
     rd_kafka_message_t *message = rd_kafka_consume_queue(queue, 100);
-    if (message == NULL) {
-      if (!is_ending) waiting += start_at_beginning(topics, queue);
-      continue;
-    }
+    if (message == NULL) continue;
     handle(message);
     if (!message->err) {
-      struct place *place = find_place(rd_kafka_topic_name(message->rkt), message->partition);
-      if (message->offset != 0) die("the earliest offset is not 0", place->topic);
+      if (message->offset != 0) die("the earliest offset is not 0", rd_kafka_topic_name(message->rkt));
       rd_kafka_consume_stop(message->rkt, message->partition);
-      place->is_owned = 0;
       waiting--;
     }
     rd_kafka_message_destroy(message);
   }
+  /* Limits the rate of new connections. */
+  rd_kafka_poll(client, 200);
   rd_kafka_queue_destroy(queue);
   for (int i = 0; i < place_count; i++) rd_kafka_topic_destroy(topics[i]);
   rd_kafka_destroy(client);
-  return 0;
 }
 
 int main(int count, char **words) {
@@ -329,7 +317,9 @@ int main(int count, char **words) {
   signal(SIGTERM, end);
   for (const char *letter = name; *letter != '\0'; letter++) srand((unsigned)(rand() + *letter));
   if (is_producer) return produce(bootstrap);
-  if (strcmp(mode, "rewind") == 0) return rewind_repeatedly(bootstrap);
-  while (!is_ending) consume(bootstrap, is_alone, is_alone ? 1e12 : 5000 + rand() % 15000);
+  while (!is_ending) {
+    if (strcmp(mode, "rewind") == 0) read_first_records(bootstrap);
+    else consume(bootstrap, is_alone, is_alone ? 1e12 : 5000 + rand() % 15000);
+  }
   return 0;
 }
