@@ -5,7 +5,8 @@ import { waitOptions } from './wait-options.ts';
 
 let cluster: RunningCluster;
 beforeAll(async () => {
-  const config = { adminListen: { host: '127.0.0.1', port: 0 } };
+  // On a busy machine a broker can be demoted, and then gets no partitions of a new topic with one replica.
+  const config = { adminListen: { host: '127.0.0.1', port: 0 }, brokerDemotionMode: 'off' } as const;
   cluster = await startCluster({ brokers: 3, config, onLine: (id, line) => void noteAdmin(id, line) });
 });
 afterAll(() => cluster?.close());
@@ -154,7 +155,10 @@ it('sends nothing to another partition than the one that is named', async () => 
 
 it('says which brokers to start while there are too few for a controller', async () => {
   await done(['topics', 'create', 'held', '--partitions', '3', '--replicas', '1']);
-  await Promise.all([cluster.kill(2), cluster.kill(3)]);
+  // Between two kills, the remaining majority could fence the first broker.
+  cluster.pause(2);
+  await cluster.kill(3);
+  await cluster.kill(2);
   const reason = /no controller is elected.*; the cluster waits for 2 of 3 voters: .*broker 3 at \S+ is not running/;
   const status = await run(['cluster', 'status']);
   expect([status.code, status.stderr]).toEqual([1, expect.stringMatching(reason)]);
