@@ -96,13 +96,15 @@ export class StartRules {
     const firsts = [...Map.groupBy(due, keyOf).values()].flatMap(([first]) => first ?? []);
     const startable = firsts.filter((job) => this.#isStartable(job));
     this.#passedBy = new Map(startable.map((job) => [job, this.#passedBy.get(job) ?? new Set()]));
+    // Without keys there are no turns, and a job that is released keeps its place by due time.
+    const isByDueTime = this.#jobs.every(({ plan }) => plan.key === undefined);
     for (const job of this.#started) {
       const overtaken =
         firsts.find((other) => keyOf(other) === keyOf(job) && compare(other, job) < 0) ??
         startable.find((other) => rankOf(other) < rankOf(job));
       if (overtaken !== undefined) this.#report(2, `${job.plan.name} overtakes ${overtaken.plan.name}`);
       for (const [other, keys] of this.#passedBy) {
-        if (rankOf(other) !== rankOf(job)) continue;
+        if (rankOf(other) !== rankOf(job) || (isByDueTime && job.timeMs <= other.timeMs)) continue;
         if (keys.has(keyOf(job))) this.#report(3, `${other.plan.name} waits for a second turn of ${keyOf(job)}`);
         keys.add(keyOf(job));
       }
