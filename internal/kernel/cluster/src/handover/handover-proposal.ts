@@ -95,10 +95,18 @@ export class HandoverProposal {
     propose: ProposeCommand,
   ): Promise<CommandAnswer> {
     this.#isTentative = false;
-    const { clock, logger } = this.#dependencies;
-    for (let lateConflicts = 0; ; ) {
+    const { store, clock, logger } = this.#dependencies;
+    for (let lateConflicts = 0, isFresh = false; ; ) {
       const { plan, choice, guards, isLate } = await this.#awaitSuccessors(command, options, urgency);
       const sinceMs = clock.monotonicMs();
+      // No leader was asked about a refused command, so it is never proposed: a later state could accept it.
+      if (plan.answer.status === 'refused') {
+        if (isFresh) return plan.answer;
+        await store.read({ ...this.#remaining(options), barrier: true });
+        this.#waitedMs += clock.monotonicMs() - sinceMs;
+        isFresh = true;
+        continue;
+      }
       const isConditional = lateConflicts < maxLateConflicts;
       const conditions = isConditional ? choice.conditions : [];
       const unsafe = isConditional
@@ -197,15 +205,19 @@ export class HandoverProposal {
       await delay(clock, Math.max(0, nextMs - clock.monotonicMs()), signal);
   }
 
+  #remaining(options: CallOptions): CallOptions {
+    const { timeoutMs: totalMs } = options;
+    const leftMs = totalMs && Math.ceil(Math.max(totalMs - this.#waitedMs, totalMs * (1 - waitShare)));
+    return leftMs === undefined ? options : { ...options, timeoutMs: leftMs };
+  }
+
   /** @returns undefined if a partition has changed meanwhile */
   async #commit(
     { command, earlier, unwrap }: ConditionalCommand,
     options: CallOptions,
     propose: ProposeCommand,
   ): Promise<CommandAnswer | undefined> {
-    const { timeoutMs: totalMs } = options;
-    const leftMs = totalMs && Math.ceil(Math.max(totalMs - this.#waitedMs, totalMs * (1 - waitShare)));
-    const call = leftMs === undefined ? options : { ...options, timeoutMs: leftMs };
+    const call = this.#remaining(options);
     try {
       for (const each of earlier) if ((await propose(each, call)).status === 'refused') return undefined;
       return unwrap(await propose(command, call));

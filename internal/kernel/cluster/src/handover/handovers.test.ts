@@ -584,3 +584,26 @@ it('moves thousands of partitions with a few requests and one metadata entry', a
   expect([new Set(bench.leaders), bench.entries.length - entryCount]).toEqual([new Set([3]), 1]);
   expect(bench.requestCount).toBeLessThan(10);
 });
+
+it('hands over for a command that only the outdated state of its proposer refuses', async () => {
+  const bench = new Bench();
+  bench.commit({ ...demote, brokerId: 2 });
+  bench.lagging.add(4);
+  bench.commit({ ...demote, brokerId: 2, demotion: null });
+  bench.store(10);
+  Object.assign(bench.ends, { 2: 7, 3: 10 });
+  bench.barrier = delay(bench.clock, 10).then(() => {
+    bench.lagging.clear();
+    bench.apply();
+  });
+  const answer = await bench.run(demote);
+  expect([answer.status, bench.leaders, bench.warnings]).toEqual(['applied', [3], []]);
+});
+
+it('does not propose a move that the current state refuses, because a later state could accept it', async () => {
+  const bench = new Bench();
+  bench.commit({ ...demote, brokerId: 2 });
+  bench.beforeCommit = () => bench.commit({ ...demote, brokerId: 2, demotion: null });
+  const answer = await bench.run(demote);
+  expect([answer.status, bench.leaders]).toEqual(['refused', [1]]);
+});

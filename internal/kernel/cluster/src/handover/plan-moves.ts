@@ -1,5 +1,6 @@
 import {
   applyCommand,
+  type CommandAnswer,
   isBeingReassigned,
   type MetadataCommand,
   type MetadataState,
@@ -27,6 +28,8 @@ export interface MovePlan {
   readonly state: MetadataState;
   /** The state after the command. */
   readonly after: MetadataState;
+  /** What the command gets in this state. */
+  readonly answer: CommandAnswer;
   /** The brokers that give up all their leaderships. */
   readonly leaving: readonly number[];
   /** By {@link keyOf}. */
@@ -74,7 +77,7 @@ export function partitionIn({ topics }: MetadataState, { name, partition }: Topi
 
 /** Tries a command on the state, to find the running leaders that it replaces. */
 export function planMoves(state: MetadataState, command: MetadataCommand, ownId: number): MovePlan {
-  const { state: after, delta } = applyCommand(state, command);
+  const { state: after, answer, delta } = applyCommand(state, command);
   const parts = partsOf(command);
   const elected = new Set(
     parts.flatMap((part) => (part.kind === 'electPreferredLeaders' ? (part.partitions ?? []).map(keyOf) : [])),
@@ -107,5 +110,5 @@ export function planMoves(state: MetadataState, command: MetadataCommand, ownId:
     if (isFit || moves.size > countBefore) leaving.push(broker.brokerId);
   }
   for (const change of delta?.partitions ?? []) if (change.before?.leader !== change.after?.leader) add(change, false);
-  return { state, after, leaving, moves };
+  return { state, after, answer, leaving, moves };
 }
