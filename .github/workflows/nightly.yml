@@ -44,9 +44,8 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
-      # It installs SeaweedFS.
+      # For the tools that Ubuntu lacks, such as SeaweedFS and the API server of Kubernetes.
       - uses: mamba-org/setup-micromamba@v3
-        if: matrix.shard == 'libraries' || matrix.shard == 'clusters'
       # As root, because tests cut networks and mount small disks.
       - run: sudo --preserve-env env "PATH=$PATH" .ci/nightly ${{ matrix.shard }}
         env:

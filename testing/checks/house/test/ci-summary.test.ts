@@ -5,6 +5,8 @@ import { expect, it } from 'vitest';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
 
+const workflow = (name: string): string => readFileSync(`${root}/.github/workflows/${name}`, 'utf8');
+
 /** Runs a script of CI whose only step reports a skipped test. */
 function runWithSkip(tool: string, requireAll: string): { status: number | null; summary: string | undefined } {
   const script = `source .ci/common.sh; need ${tool}; step tests echo '3 passed, 0 failed, 1 skipped'; finish`;
@@ -22,8 +24,12 @@ it('skips the tests of a tool that cannot be installed, unless all tests are req
   expect(runWithSkip('no-such-tool', 'true')).toEqual({ status: 1, summary: '3 passed, 2 failed' });
 });
 
+it('gives micromamba to every shard, so that no release fails for a missing tool', () => {
+  const step = /- uses: mamba-org\/setup-micromamba.*\n(.*)/.exec(workflow('nightly.yml'));
+  expect(step?.[1]).not.toContain('if:');
+});
+
 it('requires all tests for a release', () => {
-  const workflow = (name: string): string => readFileSync(`${root}/.github/workflows/${name}`, 'utf8');
   const calls = [...workflow('release.yml').matchAll(/uses: \.\/\.github\/workflows\/(\S+)\n(.*\n.*)/g)];
   expect(calls.map(([, name]) => name)).toEqual(['ci.yml', 'nightly.yml']);
   for (const [, name = '', inputs] of calls) {
