@@ -122,3 +122,15 @@ describe('one broker', () => {
     });
   });
 });
+
+describe('brokers with leader.rebalance.delay.seconds', () => {
+  const { ids, broker, run } = useCluster(3, { leaderRebalanceDelaySeconds: 3600, adminListen });
+
+  it('report the delay of their successors, and can stop all the same', async () => {
+    const [id = 1] = ids;
+    await run('topics create orders --partitions 3 --replicas 3');
+    const health = async () => (await fetch(`http://127.0.0.1:${broker(id).adminAddress?.port}/health/stop`)).json();
+    await expect.poll(health, polling).toMatchObject({ status: 'healthy', delaySeconds: expect.any(Number) });
+    expect(await run(`cluster can-stop ${id}`)).toMatchObject({ code: 0 });
+  });
+});

@@ -1,6 +1,7 @@
 import { crc32 } from 'node:zlib';
 import type { PeerHandler } from '@streambus/broker-api';
 import {
+  BrokerPresence,
   type BrokerScores,
   ControllerContact,
   type Handovers,
@@ -146,6 +147,7 @@ export async function startKernel(
     handovers: handovers?.leader,
     lostBrokers,
     newLeaderships,
+    remainingDelayMs: followRebalanceDelays(foundation, store),
     topicConfigs,
     brokerConfigs,
     partitions,
@@ -277,4 +279,16 @@ function producerIdBlocks(
       return { firstProducerId: firstOfCluster + (block.firstProducerId % counterRange), length: block.count };
     },
   };
+}
+
+/** The metadata has no timestamps, so this broker counts from its own start at the earliest. */
+function followRebalanceDelays(
+  { config, ports, closers }: Foundation,
+  store: MetadataStore,
+): Kernel['remainingDelayMs'] {
+  const delayMs = config.leaderRebalanceDelaySeconds * 1000;
+  if (delayMs === 0) return undefined;
+  const presence = new BrokerPresence(store, ports.clock);
+  closers.add(store.subscribe((delta, state) => presence.follow(delta, state), { isFromNow: true }));
+  return (brokerId) => presence.msUntilActiveFor(brokerId, delayMs);
 }

@@ -30,6 +30,8 @@ export interface StopHealth {
   readonly problems: readonly string[];
   /** What it makes unavailable at any time. A risk changes no status, because waiting cannot help. */
   readonly risks: readonly string[];
+  /** How long clients may still fail to reach a broker that would take over. It changes no status. */
+  readonly delaySeconds?: number;
 }
 
 /** Routes that another package adds to the listener, with request variables of their own. */
@@ -119,11 +121,12 @@ function respondWithClusterHealth(context: AdminContext, checks: readonly Readin
   return respondWithHealth(context, { problems, risks: checks.flatMap((check) => check.risks ?? []) });
 }
 
-function respondWithHealth(context: AdminContext, { problems, risks }: StopHealth): Response {
+function respondWithHealth(context: AdminContext, { problems, risks, delaySeconds = 0 }: StopHealth): Response {
   const healthy = problems.length === 0;
   const isBrief = context.get('isBrief') === true;
   return respondWithJson(context, healthy ? 200 : 503, {
     status: healthy ? 'healthy' : 'unhealthy',
+    ...(delaySeconds > 0 && { delaySeconds }),
     ...(!isBrief && { problems, ...(risks.length > 0 && { risks }) }),
   });
 }

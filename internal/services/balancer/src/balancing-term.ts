@@ -33,7 +33,8 @@ import { LoadReports, type RequestLoad } from './load-reports.ts';
 export type BalancerConfig = Pick<
   BrokerConfig,
   'balanceEnable' | 'balanceCheckIntervalSeconds' | 'balanceAbsenceSeconds' | 'balanceDiskPercent'
->;
+> &
+  Partial<Pick<BrokerConfig, 'leaderRebalanceDelaySeconds'>>;
 
 export interface BalancerDependencies {
   readonly store: Pick<MetadataStore, 'state' | 'submit' | 'read' | 'subscribe'>;
@@ -206,7 +207,8 @@ export class BalancingTerm {
   }
 
   #steady(): ReadonlySet<number> {
-    return this.#presence.inStatus('active', this.#intervalMs);
+    const delayMs = (this.#config.leaderRebalanceDelaySeconds ?? 0) * 1000;
+    return this.#presence.inStatus('active', Math.max(this.#intervalMs, delayMs));
   }
 
   async #carryOut({ moves, cancelled, served, unserved }: BalanceDecision): Promise<void> {

@@ -62,6 +62,20 @@ const moving = (cluster: SimulatedCluster): number =>
   [...(cluster.state.topics.get('orders')?.partitions ?? [])].filter(({ addingReplicas }) => addingReplicas.length > 0)
     .length;
 
+it('gives a broker nothing within leader.rebalance.delay.seconds', async () => {
+  const clock = createManualClock();
+  const cluster = threeBrokers(40);
+  const settings = { ...config, leaderRebalanceDelaySeconds: 100 };
+  const balancer = startController(cluster, clock, settings);
+  await clock.advance(120_000);
+  cluster.join({ brokerId: 4 });
+  await clock.advance(99_000);
+  expect(moving(cluster)).toBe(0);
+  await clock.advance(31_000);
+  expect(moving(cluster)).toBe(10);
+  balancer.stop();
+});
+
 it('moves ten partitions at a time, and the next controller continues', async () => {
   const clock = createManualClock();
   const cluster = threeBrokers(40);

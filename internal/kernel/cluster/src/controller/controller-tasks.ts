@@ -19,6 +19,7 @@ type ControllerTaskConfig = InternalTopicsConfig &
     | 'autoLeaderRebalanceEnable'
     | 'leaderImbalanceCheckIntervalSeconds'
     | 'leaderImbalancePerBrokerPercentage'
+    | 'leaderRebalanceDelaySeconds'
     | 'minInsyncReplicas'
     | 'nodeId'
   >;
@@ -34,6 +35,7 @@ export function startControllerTasks(
   const balance = {
     checkIntervalMs: config.leaderImbalanceCheckIntervalSeconds * 1000,
     toleratedPercentage: config.leaderImbalancePerBrokerPercentage,
+    delayMs: config.leaderRebalanceDelaySeconds * 1000,
   };
   return whileMetadataLeader(dependencies.node, () => {
     const ends = [

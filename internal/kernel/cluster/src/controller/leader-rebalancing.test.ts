@@ -75,6 +75,40 @@ describe('elections of preferred leaders', () => {
 });
 
 describe('leader rebalancing', () => {
+  it('waits for the delay, which begins again with a restart and with a new controller', async () => {
+    const clock = createManualClock();
+    const machine = cluster(5);
+    const store = {
+      get state() {
+        return machine.state;
+      },
+      async electPreferredLeaders(fields: object) {
+        machine.apply({ kind: 'electPreferredLeaders', ...fields });
+        return { kind: 'electPreferredLeaders', elections: [] } as const;
+      },
+    };
+    const options = { checkIntervalMs: 5000, toleratedPercentage: 0, delayMs: 60_000 };
+    const elect = () => startLeaderRebalancing(options, { clock, logger: silentLogger, store });
+    const restart = (from: string, to: string): void => {
+      machine.apply({ kind: 'fenceBroker', brokerId: 1, incarnation: from });
+      start(machine, 1, to);
+      catchUp(machine, indexes(5));
+    };
+    const endFirst = elect();
+    restart('first', 'second');
+    await clock.advance(60_000);
+    restart('second', 'third');
+    await clock.advance(60_000);
+    expect(ledBy(machine, 1)).toBe(0);
+    endFirst();
+    const endSecond = elect();
+    await clock.advance(60_000);
+    expect(ledBy(machine, 1)).toBe(0);
+    await clock.advance(5000);
+    expect(ledBy(machine, 1)).toBe(5);
+    endSecond();
+  });
+
   it('starts when a broker was active at two checks, with one entry for each step', async () => {
     const clock = createManualClock();
     const machine = cluster(150);

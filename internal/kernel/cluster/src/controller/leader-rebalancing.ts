@@ -9,6 +9,8 @@ export interface LeaderRebalancingOptions {
    * (`leader.imbalance.per.broker.percentage`).
    */
   readonly toleratedPercentage: number;
+  /** How long a broker must have been active (`leader.rebalance.delay.seconds`). */
+  readonly delayMs?: number;
 }
 
 export interface LeaderRebalancingDependencies {
@@ -24,7 +26,7 @@ const minPartitionsPerStep = 10;
 /**
  * Partitions that should return to their preferred leader in the next step. The preferred leader must be in sync and its broker active.
  *
- * @param isSettled - whether a broker incarnation was already active at the previous check
+ * @param isSettled - whether a broker incarnation has been active for long enough
  */
 export function duePreferredElections(
   { topics, brokers, brokerLoads }: Pick<MetadataState, 'topics' | 'brokers' | 'brokerLoads'>,
@@ -74,21 +76,24 @@ function displacedIn(partitions: readonly Partition[]): readonly Displaced[] {
 
 /**
  * Returns leaderships to preferred leaders, one step at each check, with one metadata entry for each step. A broker
- * must be active at two checks in a row, so that a broker in a restart loop gets no leaderships.
+ * must be active at two checks in a row, so that a broker in a restart loop gets no leaderships, and for
+ * `delayMs`. The metadata has no timestamps, so a new controller starts counting at its first check.
  *
  * @returns a function that stops the task
  */
 export function startLeaderRebalancing(
-  { checkIntervalMs, toleratedPercentage }: LeaderRebalancingOptions,
+  { checkIntervalMs, toleratedPercentage, delayMs = 0 }: LeaderRebalancingOptions,
   { store, clock, logger }: LeaderRebalancingDependencies,
 ): () => void {
   const ending = new AbortController();
-  let seen: ReadonlySet<string> = new Set();
+  let dueAtMs: ReadonlyMap<string, number> = new Map();
   let timer: Timer;
   const check = async (): Promise<void> => {
-    const partitions = duePreferredElections(store.state, toleratedPercentage, (incarnation) => seen.has(incarnation));
+    const nowMs = clock.monotonicMs();
+    const isSettled = (incarnation: string): boolean => (dueAtMs.get(incarnation) ?? Number.POSITIVE_INFINITY) <= nowMs;
+    const partitions = duePreferredElections(store.state, toleratedPercentage, isSettled);
     const active = [...store.state.brokers.values()].filter(({ status }) => status === 'active');
-    seen = new Set(active.map(({ incarnation }) => incarnation));
+    dueAtMs = new Map(active.map(({ incarnation }) => [incarnation, dueAtMs.get(incarnation) ?? nowMs + delayMs]));
     if (partitions.length === 0) return;
     const { elections } = await store.electPreferredLeaders({ partitions }, { signal: ending.signal });
     const count = elections.filter(({ outcome }) => outcome === 'elected').length;

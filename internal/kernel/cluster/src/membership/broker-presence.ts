@@ -35,6 +35,12 @@ export class BrokerPresence {
     return new Set(found.map(([id]) => id));
   }
 
+  /** The time until a broker has been active for `forMs`; 0 if it is not active. */
+  msUntilActiveFor(brokerId: number, forMs: number): number {
+    const presence = this.#presences.get(brokerId);
+    return presence?.status === 'active' ? Math.max(0, presence.sinceMs + forMs - this.#clock.monotonicMs()) : 0;
+  }
+
   #present({ brokerId, status, incarnation }: Broker): void {
     const known = this.#presences.get(brokerId);
     if (known?.status === status && known.incarnation === incarnation) return;

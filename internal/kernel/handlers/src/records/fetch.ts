@@ -49,6 +49,7 @@ type Services = Pick<
   | 'partitions'
   | 'meters'
   | 'newLeaderships'
+  | 'remainingDelayMs'
   | 'stopping'
 >;
 

@@ -8,7 +8,7 @@ import type { BrokerServices } from '../services/services.ts';
  * @returns undefined if the consumer should read from this broker
  */
 export function preferredReplica(
-  { config, store }: Pick<BrokerServices, 'config' | 'store'>,
+  { config, store, remainingDelayMs }: Pick<BrokerServices, 'config' | 'store' | 'remainingDelayMs'>,
   partition: Pick<Partition, 'leaderEpoch' | 'registration' | 'followers'>,
   rack: string,
   { currentLeaderEpoch, fetchOffset }: { readonly currentLeaderEpoch: number; readonly fetchOffset: number },
@@ -23,11 +23,12 @@ export function preferredReplica(
     endOffset,
     logStartOffset,
     rack: brokers.get(brokerId)?.rack,
-    // A broker that is shutting down or demoted would only send the consumer back.
+    // A broker that is shutting down or demoted would only send the consumer back. A restarted one may be unreachable.
     isInSync:
       registration.isr.includes(brokerId) &&
       brokers.get(brokerId)?.status === 'active' &&
-      brokers.get(brokerId)?.demotion === undefined,
+      brokers.get(brokerId)?.demotion === undefined &&
+      !remainingDelayMs?.(brokerId),
   }));
   return chooseReadReplica({ rack, fetchOffset, leaderRack: brokers.get(config.nodeId)?.rack }, candidates);
 }

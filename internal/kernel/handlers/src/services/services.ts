@@ -38,6 +38,8 @@ export interface BrokerServices extends Coordinators {
   /** Undefined for a single broker. */
   readonly handovers?: Pick<HandoverLeader, 'acknowledge' | 'pauseFor'> | undefined;
   readonly newLeaderships?: Pick<NewLeaderships, 'maxWaitMs' | 'signal'>;
+  /** What is left of a broker's `leader.rebalance.delay.seconds`. Undefined without that setting. */
+  readonly remainingDelayMs?: ((brokerId: number) => number) | undefined;
   readonly lostBrokers: LostBrokers;
   readonly topicConfigs: TopicConfigs;
   readonly brokerConfigs: BrokerConfigs;

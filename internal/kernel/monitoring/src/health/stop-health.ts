@@ -7,14 +7,14 @@ import { effectiveTopicConfig, machineOf } from '@streambus/metadata';
 const minInSyncKey = 'min.insync.replicas';
 const probeTimeoutMs = 1000;
 
-export type StopSources = Pick<BrokerServices, 'config' | 'isolation'> & {
+export type StopSources = Pick<BrokerServices, 'config' | 'isolation' | 'remainingDelayMs'> & {
   readonly peerHealth?: Pick<PeerHealth, 'responds'> | undefined;
 };
 
 /** Whether this broker's machine can stop, by its own metadata and the brokers that respond to it. */
 export async function readStopHealth(
   { node, store, transport }: Quorum,
-  { config, isolation, peerHealth }: StopSources,
+  { config, isolation, peerHealth, remainingDelayMs }: StopSources,
 ): Promise<StopHealth> {
   // A broker that has crashed or hangs is listed as running until it is fenced.
   const connected = transport?.metrics().peers.flatMap(({ id, connected }) => (connected ? id : [])) ?? [];
@@ -49,5 +49,8 @@ export async function readStopHealth(
   const obstacles = findStopObstacles({ stopping, working, voters: members.voters, lagging: [], partitions });
   const describe = (isPermanent: boolean): readonly string[] =>
     obstacles.filter((each) => each.isPermanent === isPermanent).map(({ summary, remedy }) => `${summary}. ${remedy}`);
-  return { problems: describe(false), risks: describe(true) };
+  const leads = stopping.some((id) => state.brokerLoads.get(id)?.leaderCount);
+  const successors = leads ? working.filter((id) => !stopping.includes(id)) : [];
+  const delayMs = Math.max(0, ...successors.map((id) => remainingDelayMs?.(id) ?? 0));
+  return { problems: describe(false), risks: describe(true), delaySeconds: Math.ceil(delayMs / 1000) };
 }

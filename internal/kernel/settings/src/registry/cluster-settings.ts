@@ -146,6 +146,16 @@ export const clusterSettings = {
     kafkaDefault: '300',
     documentation: 'How often the controller checks for partitions that are not led by their preferred leader.',
   },
+  'leader.rebalance.delay.seconds': {
+    section: 'Cluster',
+    type: 'integer',
+    min: 0,
+    max: 3600,
+    unit: 's',
+    default: '0',
+    documentation:
+      'How long a broker must be active before leaderships return to it, the balancer gives it partitions, or consumers of its rack are sent to it. If a restart changes its IP address, set this to the time for which clients cache DNS responses. Failovers, new partitions and commands do not wait.',
+  },
   'leader.imbalance.per.broker.percentage': {
     section: 'Cluster',
     type: 'integer',
