@@ -56,12 +56,12 @@ async function recoverBesideWriter(
   }
 }
 
-/** A log without frames has an empty directory, apart from its lock. */
+/** A log without frames has an empty directory, apart from its lock and the lost+found of a mount point. */
 async function requireLog({ disk, directory }: LogContext, { mustExist }: ResolvedOptions): Promise<void> {
   const isOwn = (name: string): boolean =>
     name === checkpointFileName || name.startsWith('lock') || parseSegmentFileName(name) !== undefined;
   const entries = (await disk.stat(directory))?.kind === 'directory' ? await disk.list(directory) : undefined;
-  if (entries?.length === 0 || entries?.some(({ name }) => isOwn(name))) return;
+  if (entries?.every(({ name }) => name === 'lost+found') || entries?.some(({ name }) => isOwn(name))) return;
   if (mustExist === undefined)
     upgradeNotice(
       `openLog with readOnly fails because ${directory} has no log; set mustExist to false for an empty log, or to true`,

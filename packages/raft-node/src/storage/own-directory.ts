@@ -60,7 +60,8 @@ export class OwnDirectory {
     const written = await writeSnapshotFile(disk, unique, metadata, snapshot, { isWanted: () => true, clock });
     if (written !== undefined) await verifySnapshotFile(disk, unique, written);
     // In an emptied directory, the usual name keeps the next start from founding an empty cluster.
-    const path = exists && (await disk.list(directory)).length === 1 ? `${directory}/snapshot` : unique;
+    const entries = exists ? (await disk.list(directory)).filter(({ name }) => name !== 'lost+found') : [];
+    const path = entries.length === 1 ? `${directory}/snapshot` : unique;
     if (path !== unique) await disk.rename(unique, path);
     await disk.syncDirectory(parentDirectory(path));
     return path;

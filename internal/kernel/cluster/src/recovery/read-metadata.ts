@@ -56,7 +56,8 @@ async function copyDirectory(disk: Disk, from: string, to: string): Promise<void
   // The metadata contains credentials.
   await disk.makeDirectory(to, 'secret');
   for (const { name, kind } of await disk.list(from)) {
-    if (name.startsWith('lock')) continue;
+    // Only root can read the lost+found of a mount point.
+    if (name.startsWith('lock') || name === 'lost+found') continue;
     if (kind === 'directory') await copyDirectory(disk, `${from}/${name}`, `${to}/${name}`);
     else await replaceFile(disk, `${to}/${name}`, await readWholeFile(disk, `${from}/${name}`));
   }

@@ -116,6 +116,7 @@ it('ignores unknown files in every directory, and logs each once', async () => {
     `topics/known/${topicId}/.DS_Store`,
     `topics/known/${topicId}/01/notes.txt`,
     'topics/known/backup/0/segment',
+    'lost+found/7',
     'topics/lost+found/7',
     'topics/plain-file',
   ];
@@ -131,7 +132,6 @@ it('ignores unknown files in every directory, and logs each once', async () => {
     'topics/known/backup',
     `topics/known/${topicId}/.DS_Store`,
     `topics/known/${topicId}/01`,
-    'topics/lost+found',
     'topics/plain-file',
   ];
   expect([...(await tidy(disk, createCluster([[1]])))].sort()).toEqual(named.map((name) => `${path}/${name}`).sort());

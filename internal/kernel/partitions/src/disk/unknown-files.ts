@@ -26,7 +26,8 @@ export class UnknownFiles {
       this.logSkippedDirectory(directory, thrown);
       return [];
     }
-    const foreign = entries.filter((entry) => !isOwn(entry)).map(({ name }) => name);
+    // Any directory can be the root of an ext4 file system.
+    const foreign = entries.filter((entry) => !isOwn(entry) && entry.name !== 'lost+found').map(({ name }) => name);
     if (foreign.length > 0) {
       this.#logger.warn(
         { code: 'SB_FOREIGN_FILES', folder: directory, names: foreign.slice(0, maxNames), count: foreign.length },
