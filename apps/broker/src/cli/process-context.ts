@@ -11,6 +11,7 @@ import {
 } from '@streambus/runtime/node';
 import { version } from '../broker/version.ts';
 import { saveCompiledCode } from '../loading/load-bundle.ts';
+import { exitProcess } from './exit-process.ts';
 
 /** CLI commands have no logger, so bugs are printed until a broker installs its own handler for uncaught errors. */
 const stopPrintingBugs = onProgrammingError((error) => {
@@ -43,7 +44,7 @@ export const processContext: CliContext = {
       process.on(event, (thrown: unknown) => {
         reportIfProgrammingError(thrown);
         callback(toError(thrown));
-        process.exit(exitCodes.failed);
+        exitProcess(exitCodes.failed);
       });
     }
   },
@@ -56,20 +57,34 @@ export const processContext: CliContext = {
   optimizeEarly,
 };
 
+/** A signal to a process group arrives twice if a parent passes it on too, as `npx` and `timeout` do. */
+const echoWithinMs = 100;
+
 let stop: AbortController | undefined;
 
 function stopSignal(): AbortSignal {
   if (stop !== undefined) return stop.signal;
   const controller = new AbortController();
+  let wasSignaled = false;
+  let echo: NodeJS.Signals | undefined;
   for (const name of ['SIGINT', 'SIGTERM'] as const) {
     process.on(name, () => {
-      if (controller.signal.aborted) process.exit(exitCodes.interrupted);
+      if (name === echo) return;
+      if (wasSignaled) exitProcess(exitCodes.interrupted);
+      wasSignaled = true;
+      echo = name;
+      // The further turn receives a signal that arrived while the event loop was busy.
+      nodeClock.setTimer(echoWithinMs, () =>
+        nodeClock.nextTurn(() => {
+          echo = undefined;
+        }),
+      );
       controller.abort(name);
     });
   }
   // A closing terminal can send SIGHUP twice, so a second signal does not force an immediate exit.
   process.on('SIGHUP', () => controller.abort('SIGHUP'));
-  receiveSignals(() => controller.abort('SIGTERM'));
+  receiveSignals(() => controller.abort('SIGTERM'), true);
   stop = controller;
   return controller.signal;
 }
@@ -88,9 +103,9 @@ export function runProcess(run: () => Promise<number>): void {
     await whenOutputIsRead();
     // The failure of the last write is reported in the next turn.
     nodeClock.nextTurn(() => {
-      if (code !== exitCodes.done || outputError === undefined) process.exit(code);
+      if (code !== exitCodes.done || outputError === undefined) exitProcess(code);
       process.stderr.write(`streambus: cannot write to stdout: ${outputError.message}\n`);
-      process.exit(exitCodes.failed);
+      exitProcess(exitCodes.failed);
     });
   });
 }

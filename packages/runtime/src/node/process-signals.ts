@@ -13,13 +13,19 @@ const stopMessage = 'streambus-signal SIGSTOP';
 /**
  * Returns a function that sends signals to a child. On Windows, the child needs an `ipc` channel and a pipe as stdin,
  * and must call {@link receiveSignals}.
+ *
+ * @param terminatesByMessage - sends SIGTERM as a message on all systems, so that the child can tell it from a real one
  */
-export function createSignalSender(child: ChildProcess): (signal: NodeJS.Signals) => void {
-  if (!isWindows) return 'deno' in process.versions ? sendById(child) : (signal) => void child.kill(signal);
-  let isStopped = false;
+export function createSignalSender(child: ChildProcess, terminatesByMessage = false): (signal: NodeJS.Signals) => void {
   // Errors mean that the child has ended.
-  child.stdin?.on('error', () => {});
   const send = (message: string): void => void child.send(message, () => {});
+  if (!isWindows) {
+    const kill = 'deno' in process.versions ? sendById(child) : (signal: NodeJS.Signals) => void child.kill(signal);
+    return (signal) =>
+      terminatesByMessage && signal === 'SIGTERM' && child.connected ? send(terminateMessage) : kill(signal);
+  }
+  let isStopped = false;
+  child.stdin?.on('error', () => {});
   return (signal) => {
     if (signal === 'SIGSTOP') {
       if (!isStopped) send(stopMessage);
@@ -45,14 +51,17 @@ function sendById(child: ChildProcess): (signal: NodeJS.Signals) => void {
 }
 
 /**
- * Handles the signals of {@link createSignalSender} on Windows; has no effect elsewhere.
+ * Handles the signals that {@link createSignalSender} sends as messages.
  *
- * @param onTerminate - called for SIGTERM, and when the parent has ended
+ * @param onTerminate - called for SIGTERM, and on Windows when the parent has ended
+ * @param onAllSystems - for a parent with `terminatesByMessage`; otherwise this has an effect only on Windows
  */
-export function receiveSignals(onTerminate: () => void): void {
-  if (!isWindows || process.send === undefined) return;
-  if (!process.connected) onTerminate();
-  process.once('disconnect', onTerminate);
+export function receiveSignals(onTerminate: () => void, onAllSystems = false): void {
+  if (!(isWindows || onAllSystems) || process.send === undefined) return;
+  if (isWindows) {
+    if (!process.connected) onTerminate();
+    process.once('disconnect', onTerminate);
+  }
   process.on('message', (message) => {
     if (message === terminateMessage) onTerminate();
     if (message === stopMessage) readSync(0, new Uint8Array(1));

@@ -17,7 +17,11 @@ export async function runShell(
 ): Promise<string> {
   if (isWindows) return '';
   const shell = spawn('/bin/sh', ['-c', script, name, ...parameters], { stdio: ['ignore', 'pipe', 'ignore'] });
-  const timer = clock.setTimer(timeoutMs, () => shell.kill('SIGKILL'));
+  const timer = clock.setTimer(timeoutMs, () => {
+    shell.kill('SIGKILL');
+    // The program that hangs is the shell's child, and keeps the pipe open.
+    shell.stdout.destroy();
+  });
   let output = '';
   shell.stdout.setEncoding('utf8').on('data', (text: string) => {
     output += text;

@@ -29,7 +29,7 @@ export interface ChildBrokerOptions {
   readonly readyTimeoutMs: number;
   /** Ends the broker after this process has ended. */
   readonly reaper: Reaper;
-  /** Whether it does not receive the signals of this process's terminal. Default false. */
+  /** Whether it does not receive the signals of this process's terminal, and gets SIGTERM as a message. Default false. */
   readonly ownGroup?: boolean;
   /** Receives each line of its output. */
   readonly onLine?: (line: string) => void;
@@ -126,7 +126,8 @@ export function startChildBroker(options: ChildBrokerOptions, clock: Clock): Chi
     get isRunning() {
       return child.exitCode === null && child.signalCode === null;
     },
-    signal: createSignalSender(child),
+    // A service manager may signal all processes, and a broker exits at once on a second SIGTERM.
+    signal: createSignalSender(child, options.ownGroup === true),
   };
 }
 
@@ -144,11 +145,11 @@ function commandOf({ isTested = false, script, args }: ChildBrokerOptions): stri
   return isTested ? [...testedNodeOptions, script, ...args] : [script, ...args];
 }
 
-function stdioOf({ isOwn = false, isTested = false }: ChildBrokerOptions): StdioOptions {
+function stdioOf({ isOwn = false, isTested = false, ownGroup = false }: ChildBrokerOptions): StdioOptions {
   const errors = isOwn ? 'inherit' : 'pipe';
   // These two carry the signals that Windows lacks.
   if (isWindows) return ['pipe', 'pipe', errors, 'ipc'];
-  return isOwn || isTested ? ['ignore', 'pipe', errors, 'ipc'] : ['ignore', 'pipe', errors];
+  return isOwn || isTested || ownGroup ? ['ignore', 'pipe', errors, 'ipc'] : ['ignore', 'pipe', errors];
 }
 
 function forEachLine(child: ChildProcess, onLine: (line: string) => void): void {
