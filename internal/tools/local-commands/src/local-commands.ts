@@ -42,6 +42,12 @@ const commands: readonly LocalCommand[] = [
     load: async () => ({ define: (await loadSetup()).defineInit }),
   },
   {
+    name: 'grow',
+    parent: 'cluster',
+    summary: 'write the files that turn one machine into three',
+    load: async () => ({ define: (await loadSetup()).defineGrow }),
+  },
+  {
     name: 'install',
     parent: 'cluster',
     summary: "install a broker's directory as a service",

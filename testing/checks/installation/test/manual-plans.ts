@@ -268,6 +268,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   },
   'docs/guides/disk-full.md': withOrders,
   'docs/guides/planning.md': { setUp: '' },
+  'docs/guides/one-machine.md': { setUp: '', steps: { '': { skip: 'one-machine.long.test.ts runs it' } } },
   'docs/guides/production.md': {
     setUp: '',
     steps: {

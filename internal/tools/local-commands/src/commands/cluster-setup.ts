@@ -3,6 +3,7 @@ import { addConnectionOptions, countOption, durationOption, textsOption } from '
 import { manualPage } from '@streambus/runtime';
 import { type Command, Option } from 'commander';
 import type { LocalContext } from '../base/context.ts';
+import type { GrowOptions } from '../setup/grow-cluster.ts';
 import type { InitOptions } from '../setup/init-cluster.ts';
 import type { InstallOptions } from '../setup/installation.ts';
 import { stateDirectory } from '../setup/layout.ts';
@@ -11,13 +12,23 @@ import type { WaitOptions } from '../setup/wait-for-cluster.ts';
 const initHelp = `
 Run it on your own computer. It writes a directory for each machine, the
 administrator's connection file and a configuration for Prometheus. The cluster
-has TLS, passwords, ACLs and three replicas.
+has TLS, passwords, ACLs and three replicas, or one on a single machine.
 ${manualPage('guides/production')}
 
 Examples:
+  streambus cluster init 10.0.0.1 --backup file:/mnt/backup
   streambus cluster init 10.0.0.1 10.0.0.2 10.0.0.3
   streambus cluster init a.example b.example c.example \\
     --backup s3://backups/main --backup-credentials aws-credentials`;
+
+const growHelp = `
+Run it where you ran "cluster init" with one address. It writes a directory for
+each new machine, gives all brokers the settings for three replicas, and prints
+the commands that apply them. It does not connect to the cluster.
+${manualPage('guides/one-machine')}
+
+Examples:
+  streambus cluster grow 10.0.0.2 10.0.0.3`;
 
 const installHelp = `
 Run it as root on the broker's machine. It checks the directory and the machine,
@@ -44,7 +55,7 @@ export function defineInit(command: Command, context: LocalContext): void {
   command
     .argument(
       '<ADDRESS...>',
-      'the IP address or host name of each of 3 or 5 machines; further ones for its certificate may follow after commas',
+      'the IP address or host name of each of 1, 3 or 5 machines; further ones for its certificate may follow after commas',
     )
     .option('--backup <LOCATION>', 's3://BUCKET/PREFIX, or file:/DIRECTORY on a share that all machines mount')
     .option('--backup-credentials <FILE>', "the brokers' aws_access_key_id and aws_secret_access_key")
@@ -57,6 +68,20 @@ export function defineInit(command: Command, context: LocalContext): void {
     .action(async (addresses: readonly string[], options: InitOptions) => {
       const { initCluster } = await import('../setup/init-cluster.ts');
       await initCluster(addresses, options, context);
+    });
+}
+
+/** `streambus cluster grow`. */
+export function defineGrow(command: Command, context: LocalContext): void {
+  command
+    .argument('<ADDRESS...>', 'the IP address or host name of each of 2 or 4 new machines, as for "cluster init"')
+    .option('--days <N>', 'how long the certificates are valid', countOption(1, 36_500), 365)
+    .option('--dir <DIR>', 'the directory of "cluster init"', './streambus-certs')
+    .option('--no-check', 'do not resolve the names from here')
+    .addHelpText('after', growHelp)
+    .action(async (addresses: readonly string[], options: GrowOptions) => {
+      const { growCluster } = await import('../setup/grow-cluster.ts');
+      await growCluster(addresses, options, context);
     });
 }
 

@@ -19,6 +19,7 @@ import {
   isWildcard,
 } from '@streambus/settings';
 import { type Command, Option } from 'commander';
+import type { LocalContext } from '../base/context.ts';
 import { checkBrokers } from '../doctor/check-brokers.ts';
 import { checkCertificates } from '../doctor/check-certificates.ts';
 import { checkClock } from '../doctor/check-clock.ts';
@@ -27,6 +28,7 @@ import { checkLimits } from '../doctor/check-limits.ts';
 import { checkListeners } from '../doctor/check-listeners.ts';
 import { checkNames, resolveName } from '../doctor/check-names.ts';
 import { checkPorts } from '../doctor/check-ports.ts';
+import { checkService } from '../doctor/check-service.ts';
 import { type Finding, ok, warning } from '../doctor/finding.ts';
 import { readMachineFacts } from '../doctor/machine-facts.ts';
 import { brokersOf, configFilesIn } from '../serve/config-directory.ts';
@@ -54,7 +56,7 @@ interface DoctorOptions extends Readonly<Record<string, unknown>>, ResultOptions
 }
 
 /** `streambus doctor`: checks the machine and the settings of a broker. */
-export function define(command: Command, context: CliContext): void {
+export function define(command: Command, context: LocalContext): void {
   addConfigOptions(command);
   for (const option of command.options) {
     if (!shownFlags.includes(option.long ?? '')) option.hideHelp();
@@ -75,7 +77,7 @@ export function define(command: Command, context: CliContext): void {
   command.action((options: DoctorOptions) => run(options, context));
 }
 
-async function run(options: DoctorOptions, context: CliContext): Promise<void> {
+async function run(options: DoctorOptions, context: LocalContext): Promise<void> {
   const files = (await configFilesIn(options['config'], context)) ?? [];
   // A directory can have the files of several brokers on this machine.
   const variants: readonly Readonly<Record<string, unknown>>[] =
@@ -87,6 +89,9 @@ async function run(options: DoctorOptions, context: CliContext): Promise<void> {
       : [files.length === 1 ? { ...options, config: files[0] } : options];
   const findings: Finding[] = [];
   for (const variant of variants) findings.push(...(await examine(variant, options, context)));
+  // Other settings are not those of the service.
+  if (/^\/etc\/streambus(?:\/|$)/.test(String(options['config'])))
+    findings.push(...(await checkService(context.disk, context.deployDirectory)));
   const { bootstrap } = options;
   if (bootstrap !== undefined) findings.push(...(await checkBrokers({ ...options, bootstrap }, context)));
   const count = (status: Finding['status']): number => findings.filter((each) => each.status === status).length;

@@ -1,5 +1,4 @@
 import type { CliContext } from '@streambus/cli';
-import { memoryLimitBytes } from '@streambus/runtime/node';
 import {
   assignmentsLayer,
   type BrokerConfig,
@@ -15,6 +14,7 @@ import {
   resolveConfig,
 } from '@streambus/settings';
 import { type Command, Help, Option } from 'commander';
+import { defaultMemoryBytes } from './default-memory.ts';
 import { readIdentity } from './stored-data.ts';
 
 export const namesInputFile: RegExp = /\.(?:(?:key|trust)store\.location|password\.file|key\.file)$/;
@@ -88,7 +88,8 @@ export async function readEffectiveConfig(
     // An unset shell variable loses the settings just as an emptied file does.
     layers.push({ kind: 'file', name: '""', values: {} });
   }
-  const effective = resolveConfig(layers, memoryLimitBytes());
+  const memoryBytes = defaultMemoryBytes(context.environment, () => resolveConfig(layers).config.processes);
+  const effective = resolveConfig(layers, memoryBytes);
   const files = effective.entries.filter(({ key, source }) => source !== 'default' && namesInputFile.test(key));
   if (files.length > 0) await (await import('./config-files.ts')).refusePipes(context, files);
   const { config, doubts } = effective;
@@ -96,7 +97,7 @@ export async function readEffectiveConfig(
   const hasDoubts = doubts.length > 0 || layers.some((layer) => layer.doubts?.length);
   if (!hasDoubts || config.storage === 'memory') return effective;
   const identity = await readIdentity(context.disk, config.dataDir + subdirectoryOf(options, config));
-  return resolveConfig(layers, memoryLimitBytes(), identity?.lastStart);
+  return resolveConfig(layers, memoryBytes, identity?.lastStart);
 }
 
 /** The path of the first broker's data within `data.dir`: with `dev --brokers`, each broker has a subdirectory. */

@@ -9,9 +9,11 @@ const hostName = /^(?=.{1,253}$)(?:(?!-)[a-z0-9-]{1,63}(?<!-)(?:\.(?!$)|$))+$/;
 
 /** Parses the arguments of `cluster init`, each `HOST` or `HOST,HOST`, into brokers with the ids from 1. @throws CliError */
 export function parseMachines(texts: readonly string[]): readonly BrokerHolder[] {
-  if (texts.length !== 3 && texts.length !== 5) {
+  if (![1, 3, 5].includes(texts.length)) {
     const reason = 'a majority must remain when a machine is lost, and further machines can join later';
-    throw usage(`give 3 or 5 addresses, separated by spaces, not ${texts.length}: ${reason}`);
+    throw usage(
+      `give 3 or 5 addresses, separated by spaces, or 1 for a single machine, not ${texts.length}: ${reason}`,
+    );
   }
   const brokers = texts.map((text, index): BrokerHolder => {
     const [first = '', ...others] = new Set(text.split(',').map(parseHost));
@@ -33,7 +35,9 @@ export function parseHost(text: string): string {
   const host = given.includes(':') ? canonicalIpv6(given) : canonicalName(given);
   if (host === undefined) throw usage(`${shown} is neither an IP address nor a host name`);
   if (!isLoopback(host) && !isWildcard(host)) return host;
-  throw usage(`other machines cannot connect to ${host}; "streambus dev --brokers 3" runs a cluster on one machine`);
+  throw usage(
+    `other machines cannot connect to ${host}; give the machine's network address, or use "streambus dev" for development`,
+  );
 }
 
 function canonicalIpv6(text: string): string | undefined {

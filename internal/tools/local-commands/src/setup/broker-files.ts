@@ -13,6 +13,7 @@ import {
   type InstallContext,
   type InstallOptions,
   installFile,
+  planCopy,
   readIfPresent,
   type Step,
   setPermissions,
@@ -198,13 +199,7 @@ async function planFile(
   const shown = `${path} (${permissions.owner}, ${permissions.mode.toString(8)})`;
   const write = { description: `write ${shown}`, apply: () => installFile(context, path, content, permissions) };
   if (installed === undefined) return [write];
-  if (!installed.equals(content)) {
-    let number = 1;
-    while ((await context.disk.stat(`${path}.old-${number}`)) !== undefined) number++;
-    const copy = `${path}.old-${number}`;
-    const apply = () => installFile(context, copy, installed, { owner: 'root:root', mode: 0o600 });
-    return [{ description: `save ${path} as ${copy}`, apply }, write];
-  }
+  if (!installed.equals(content)) return [await planCopy(path, installed, context), write];
   const found = await context.machine.inspect(path);
   if (found?.uid === 0 && found.gid === account?.gid && found.mode === permissions.mode)
     return [{ description: `keep ${path}` }];

@@ -53,3 +53,8 @@ export function prometheusConfig(shipped: string, brokers: readonly PlannedBroke
   const targets = brokers.map(({ host, adminPort: port }) => `"${formatSocketAddress({ host, port })}"`);
   return shipped.replace(/^#.*\n/, '').replace(/targets: \[.*\]/, `targets: [${targets.join(', ')}]`);
 }
+
+export function describeInstalls(brokers: readonly PlannedBroker[]): string {
+  const commands = brokers.map(({ id, host }) => `  sudo streambus cluster install broker-${id}    # on ${host}`);
+  return ["Copy each broker's directory to its machine, and install it there:", ...commands].join('\n');
+}

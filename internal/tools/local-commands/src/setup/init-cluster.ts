@@ -20,7 +20,7 @@ import { type PlannedBroker, planBrokers } from '../certs/planned-brokers.ts';
 import { type Resolve, resolveName } from '../doctor/check-names.ts';
 import { isOnlyIpv6, parseMachines, resolveMachines } from './addresses.ts';
 import { checkBucket, formatCredentials, parseCredentials } from './bucket.ts';
-import { adminProperties, productionSettings, prometheusConfig } from './cluster-files.ts';
+import { adminProperties, describeInstalls, productionSettings, prometheusConfig } from './cluster-files.ts';
 import { refusal, whyUnusable } from './layout.ts';
 import { formatSettings, resolveSettings } from './settings-file.ts';
 
@@ -199,11 +199,14 @@ function describeBackup(location: string | undefined, isChecked: boolean): strin
 
 function describeNextSteps(directory: string, brokers: readonly PlannedBroker[], backup: string): string {
   const pathOf = (...names: readonly string[]): string => shellWord(join(directory, ...names));
+  const install =
+    brokers.length === 1
+      ? `Install the broker, on its machine:\n  sudo streambus cluster install ${pathOf('broker-1')}\nOne machine keeps one copy of each record. "streambus cluster grow" adds two more later.`
+      : describeInstalls(brokers);
   return `Created ${directory}. Keep it private, and off the brokers: it has the key of the CA.
 ${backup}
 
-Copy each broker's directory to its machine, and install it there:
-${brokers.map(({ id, host }) => `  sudo streambus cluster install broker-${id}    # on ${host}`).join('\n')}
+${install}
 
 Then, on this computer:
   export STREAMBUS_COMMAND_CONFIG=${pathOf(fileNames.connection)}

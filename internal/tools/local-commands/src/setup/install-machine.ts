@@ -7,8 +7,9 @@ import { checkMachine, describeKept } from './check-machine.ts';
 import type { InstallContext, InstallOptions, Step } from './installation.ts';
 import { type Membership, untilJoined } from './joining.ts';
 import { configDirectory, refusal, serviceName, stateDirectory } from './layout.ts';
-import { findCommand, isServiceActive, planStart, planUnit, variablesOf } from './service.ts';
+import { findCommand, isServiceActive, planStart } from './service.ts';
 import { planStorage, runAsBroker } from './storage.ts';
+import { planUnit, variablesOf } from './unit.ts';
 
 /** `streambus cluster install`: checks, prints the plan, and only then changes the machine. @throws CliError, ConfigError */
 export async function installMachine(
@@ -34,11 +35,14 @@ export async function installMachine(
   const steps: readonly Step[] = [
     ...storage.steps,
     ...(await planFiles(broker, storage.account, context)),
+    // Doctor would report the unit that is about to be replaced.
+    ...(unit?.change === 'replaced' ? unit.steps : []),
     {
       description: `run "streambus doctor" as ${serviceName}`,
       apply: async () => print(await runAsBroker(machine, [...command, 'doctor', '--config', configDirectory]), ''),
     },
-    ...(unit === undefined ? [] : [unit, ...planStart(broker.config, isActive, options, context)]),
+    ...(unit === undefined || unit.change === 'replaced' ? [] : unit.steps),
+    ...(unit === undefined ? [] : planStart(broker.config, isActive, options, context)),
   ];
   print(`Plan for broker ${broker.id}:`, ...steps.map(({ description }) => `  ${description}`), '');
   if (options.dryRun) return print(...describeKept(broker), 'Nothing was changed (--dry-run).');
@@ -52,7 +56,7 @@ export async function installMachine(
   const hasNewSettings = broker.files.some(
     ({ name, content, installed }) => name === fileNames.settings && !installed?.equals(content),
   );
-  if ((isActive || isRunning) && (hasNewSettings || unit?.apply !== undefined))
+  if ((isActive || isRunning) && (hasNewSettings || (unit?.change ?? 'none') !== 'none'))
     print(`The changes take effect when you restart it, one machine at a time: ${manualPage('guides/cluster')}`);
   if ((await machine.inspect(source))?.realPath !== (await machine.inspect(configDirectory))?.realPath)
     print(`If ${source} is a copy, delete it: it has the broker's secrets.`);
@@ -92,7 +96,10 @@ function describeInstalled(broker: BrokerFiles, command: readonly string[], { se
 }
 
 function describeStarted({ id, config }: BrokerFiles, membership: Membership): string {
-  const reason = config.join === undefined ? 'A new cluster forms once most of its machines are installed. ' : '';
+  const reason =
+    config.join === undefined && config.peers?.length !== 1
+      ? 'A new cluster forms once most of its machines are installed. '
+      : '';
   const states: Readonly<Record<Membership, string>> = {
     joined: 'is running, and has joined its cluster.',
     waiting: `has started, but is not ready yet. ${reason}"journalctl --unit ${serviceName}" shows what it waits for.`,

@@ -72,3 +72,12 @@ export async function installFile(
   await disk.rename(temporary, path);
   await disk.syncDirectory(parentDirectory(path));
 }
+
+/** Saves a file that will be replaced. */
+export async function planCopy(path: string, content: Uint8Array, context: InstallContext): Promise<Step> {
+  let number = 1;
+  while ((await context.disk.stat(`${path}.old-${number}`)) !== undefined) number++;
+  const copy = `${path}.old-${number}`;
+  const apply = () => installFile(context, copy, content, { owner: 'root:root', mode: 0o600 });
+  return { description: `save ${path} as ${copy}`, apply };
+}

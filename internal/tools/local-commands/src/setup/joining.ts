@@ -18,7 +18,8 @@ const responseTimeoutMs = 2000;
 export async function untilJoined(config: BrokerConfig, context: InstallContext): Promise<Membership> {
   const { machine, clock, isReady } = context;
   if (isReady === undefined || config.adminListen === undefined) return 'unknown';
-  const endMs = clock.monotonicMs() + (config.join === undefined ? founderTimeoutMs : joinTimeoutMs);
+  const endMs =
+    clock.monotonicMs() + (config.join === undefined && config.peers?.length !== 1 ? founderTimeoutMs : joinTimeoutMs);
   for (; ; await delay(clock, pollIntervalMs)) {
     const hasJoined = await isReady(config);
     await requireActive(machine);

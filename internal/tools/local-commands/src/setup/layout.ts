@@ -6,7 +6,6 @@ import { CliError } from '@streambus/cli';
 export const serviceName = 'streambus';
 export const configDirectory = '/etc/streambus';
 export const stateDirectory = '/var/lib/streambus';
-export const unitPath = '/etc/systemd/system/streambus.service';
 
 /** The unit's ProtectHome, PrivateTmp and PrivateDevices replace these directories. */
 const hiddenDirectory = /^\/(?:home|root|run\/user|tmp|var\/tmp|dev)(?=\/|$)/;

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 // biome-ignore lint/style/noRestrictedImports: the Disk port has no owners, modes or links.
-import { realpath, stat } from 'node:fs/promises';
+import { readFile, realpath, stat } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import type { Network } from '@streambus/runtime';
 import { createNodeNetwork } from '@streambus/runtime/node';
@@ -34,6 +34,8 @@ export interface Machine {
   readonly resolve: Resolve;
   /** Undefined if the path does not exist. */
   inspect(path: string): Promise<PathFacts | undefined>;
+  /** Read from the kernel's table, without access to the file systems. */
+  mountPoints(): Promise<readonly string[]>;
   /** Runs a program without a shell, and without the variables of this process. */
   run(command: readonly string[], options?: RunOptions): Promise<{ readonly isOk: boolean; readonly output: string }>;
 }
@@ -57,6 +59,12 @@ export function thisMachine(): Machine {
         if (thrown instanceof Error && 'code' in thrown && thrown.code === 'ENOENT') return undefined;
         throw thrown;
       }
+    },
+    async mountPoints() {
+      const lines = (await readFile('/proc/self/mountinfo', 'utf8')).split('\n');
+      const unescaped = (path: string): string =>
+        path.replaceAll(/\\([0-7]{3})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 8)));
+      return lines.flatMap((line) => line.split(' ').slice(4, 5)).map(unescaped);
     },
     run: ([program = '', ...args], options) =>
       new Promise((resolve) => {

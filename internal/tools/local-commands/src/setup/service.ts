@@ -1,23 +1,11 @@
-/** Plans the systemd service. Its unit is deploy/systemd/streambus.service, with the paths of this machine. */
+/** Finds the command of the systemd service, and starts it. */
 import { CliError } from '@streambus/cli';
-import { delay, fallbackTo, readWholeFile } from '@streambus/runtime';
+import { delay, fallbackTo } from '@streambus/runtime';
 import { type BrokerConfig, clientListenersOf, isWildcard } from '@streambus/settings';
-import { fileNames } from '../certs/certificate-directory.ts';
-import type { BrokerFiles } from './broker-files.ts';
-import {
-  type InstallContext,
-  type InstallOptions,
-  installFile,
-  mustRun,
-  readIfPresent,
-  type Step,
-} from './installation.ts';
-import { configDirectory, refusal, serviceName, stateDirectory, unitPath, whyUnusable } from './layout.ts';
+import { type InstallContext, type InstallOptions, mustRun, type Step } from './installation.ts';
+import { refusal, serviceName, whyUnusable } from './layout.ts';
 import type { Account, Machine } from './machine.ts';
-import type { StoragePlan } from './storage.ts';
 
-const header =
-  '# Written by "streambus cluster install", which replaces this file. Make changes with "systemctl edit streambus".\n';
 const systemNodes = ['/usr/local/bin/node', '/usr/bin/node'];
 /** Stands in for the broker's user before that exists. */
 const nobody: Account = { uid: 65_534, gid: 65_534 };
@@ -55,57 +43,6 @@ export async function findCommand(
     problems.push(`${node} fails for an unprivileged user: ${/^\w*Error.*/m.exec(output)?.[0] ?? output}`);
   }
   throw refusal([`the service has no Node that runs ${script}:`, ...new Set(problems), remedy].join('\n'));
-}
-
-/** The variables that the broker needs, as `NAME=VALUE`. */
-export function variablesOf({ files }: BrokerFiles): readonly string[] {
-  const name = fileNames.bucketCredentials;
-  return files.some((file) => file.name === name) ? [`AWS_SHARED_CREDENTIALS_FILE=${configDirectory}/${name}`] : [];
-}
-
-function renderUnit(
-  shipped: string,
-  command: readonly string[],
-  broker: BrokerFiles,
-  { dataDir, backupDir }: StoragePlan,
-): string {
-  const unit = [`RequiresMountsFor="${dataDir}"`];
-  const service = variablesOf(broker).map((variable) => `Environment=${variable}`);
-  if (dataDir !== stateDirectory) service.push(`ReadWritePaths="${dataDir}"`);
-  if (backupDir !== undefined) {
-    // A share that cannot be mounted stops the backup, but must not stop the broker: "-" ignores a missing path.
-    unit.push('After=remote-fs.target');
-    service.push(`ReadWritePaths="-${backupDir}"`);
-  }
-  return shipped
-    .replace(/^#.*\n/, header)
-    .replace(/^After=.*/m, (line) => [line, ...unit].join('\n'))
-    .replace(/^ExecStart=\/usr\/bin\/env streambus(.*)/m, (_, rest: string) =>
-      [`ExecStart="${command.join('" "')}"${rest}`, ...service].join('\n'),
-    )
-    .replace(/(?<=^MemoryMax=)\d+/m, (size) => String(Number(size) * broker.config.processes));
-}
-
-/** @throws CliError if there is a unit that this command has not written */
-export async function planUnit(
-  command: readonly string[],
-  broker: BrokerFiles,
-  storage: StoragePlan,
-  context: InstallContext,
-): Promise<Step> {
-  const { disk, deployDirectory } = context;
-  const shipped = Buffer.from(await readWholeFile(disk, `${deployDirectory}/${serviceName}.service`)).toString();
-  const unit = renderUnit(shipped, command, broker, storage);
-  const installed = (await readIfPresent(disk, unitPath))?.toString();
-  if (installed === unit) return { description: `keep ${unitPath}` };
-  if (installed !== undefined && !installed.startsWith(header))
-    throw refusal(
-      `${unitPath} is masked, or was not written by this command; move it away, or keep it with --no-service`,
-    );
-  return {
-    description: `write ${unitPath}, which runs ${command.join(' ')}`,
-    apply: () => installFile(context, unitPath, Buffer.from(unit), { owner: 'root:root', mode: 0o644 }),
-  };
 }
 
 export async function isServiceActive(machine: Machine): Promise<boolean> {

@@ -10,11 +10,13 @@ import { nodeClock as clock } from '@streambus/runtime/node';
 import { createMemoryDisk, createMemoryNetwork } from '@streambus/runtime/testing';
 import { Command } from 'commander';
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { unitPath } from '../base/unit-file.ts';
 import { define as defineCerts } from '../commands/certs.ts';
+import { checkService } from '../doctor/check-service.ts';
+import { growCluster } from './grow-cluster.ts';
 import { type InitOptions, initCluster } from './init-cluster.ts';
 import { installMachine } from './install-machine.ts';
 import type { InstallOptions } from './installation.ts';
-import { unitPath } from './layout.ts';
 import type { Machine, PathFacts } from './machine.ts';
 
 const shipped = (path: string): string => readFileSync(new URL(`../../../../../${path}`, import.meta.url), 'utf8');
@@ -35,6 +37,7 @@ class FakeMachine implements Machine {
   addresses = ['127.0.0.1', '10.0.0.1'];
   environment: Record<string, string> = {};
   isActive = false;
+  mounts = ['/'];
   fails: (line: string) => boolean = () => false;
   readonly disk = createMemoryDisk();
   /** Every port is free, and every connection succeeds. */
@@ -60,6 +63,10 @@ class FakeMachine implements Machine {
 
   async inspect(path: string) {
     return (await this.disk.stat(path)) && { uid: 0, gid: 0, mode: 0o755, realPath: path, ...this.facts.get(path) };
+  }
+
+  async mountPoints() {
+    return this.mounts;
   }
 
   async run(command: readonly string[], { uid = 0 } = {}) {
@@ -259,6 +266,163 @@ describe('cluster init', () => {
   });
 });
 
+describe('cluster grow', () => {
+  const grow = (addresses = '10.0.0.2 10.0.0.3') =>
+    growCluster(addresses.split(' '), { dir: '/c', days: 365, check: true }, machine.context, machine.resolve);
+
+  it('turns the files of one machine into those of three, in which no broker can found a cluster', async () => {
+    await init({ ...bucket, dir: '/three' });
+    await init(bucket, '10.0.0.1');
+    expect(await settingsIn('/c/broker-1')).toMatchObject({
+      'default.replication.factor': 1,
+      'min.insync.replicas': 1,
+    });
+    const before = await filesIn('/c');
+    await grow();
+    for (const [id, join] of ['10.0.0.2:9093', '10.0.0.1:9093', '10.0.0.1:9093'].entries())
+      expect(await settingsIn(`/c/broker-${id + 1}`)).toEqual({
+        ...(await settingsIn(`/three/broker-${id + 1}`)),
+        peers: undefined,
+        join,
+      });
+    const after = await filesIn('/c');
+    expect(Object.keys(after)).toEqual(Object.keys(await filesIn('/three')).map((path) => path.replace('three', 'c')));
+    expect(Object.keys(before).filter((path) => before[path] !== after[path])).toEqual([
+      '/c/admin.properties',
+      '/c/broker-1/broker.json',
+      '/c/prometheus/prometheus.yml',
+    ]);
+    expect(await read('/c/prometheus/prometheus.yml')).toBe(await read('/three/prometheus/prometheus.yml'));
+    expect(await read('/c/admin.properties')).toContain('=10.0.0.1:9092,10.0.0.2:9092,10.0.0.3:9092\n');
+    machine.addresses = ['10.0.0.3'];
+    await install({}, '/c/broker-3');
+    await expectRefusal(grow, 'several machines');
+  });
+
+  it('completes an interrupted run, and listens on IPv6 where a name needs it', async () => {
+    await init({}, '10.0.0.1');
+    const single = await read('/c/broker-1/broker.json');
+    await grow('10.0.0.2 six.test');
+    const connection = await read('/c/admin.properties');
+    await write('/c/broker-1/broker.json', single);
+    await expectRefusal(grow, 'several machines');
+    await grow('10.0.0.2 six.test');
+    expect(await read('/c/admin.properties')).toBe(connection);
+    expect(await settingsIn('/c/broker-3')).toMatchObject({ listeners: 'SASL_SSL://[::]:9092' });
+  });
+
+  it.each([
+    ['10.0.0.1', '10.0.0.2', '2 or 4'],
+    ['10.0.0.1', '10.0.0.1 10.0.0.2', 'given twice'],
+    ['10.0.0.1', '10.0.0.2 one.test', 'are both'],
+    [three, '10.0.0.2 10.0.0.3', 'several machines'],
+  ])('refuses to add to %s the machines %s', async (present, added, message) => {
+    await init({}, present);
+    await expectRefusal(() => grow(added), message);
+  });
+});
+
+describe('the unit', () => {
+  const sandbox = async () => (await read(unitPath)).match(/^(?:ReadWritePaths|ProtectSystem)=.*/gm);
+  const opening = (path: string) => [`ReadWritePaths="-${path}"`, 'ProtectSystem=strict'];
+
+  it.each([
+    ['/mnt/backup', ['/mnt/backup'], opening('/mnt')],
+    ['/srv/shares/nfs/a/b', ['/srv/shares/nfs/a', '/srv/shares/nfs', '/srv/share'], opening('/srv/shares')],
+    ['/var/backups/streambus', [], opening('/var/backups')],
+    ['/mnt/backup', ['/mnt'], ['ProtectSystem=full']],
+    ['/backup', ['/backup'], ['ProtectSystem=full']],
+  ])('names no share for a backup in %s, with the mounts %j', async (path, mounts, expected) => {
+    await init({ backup: `file:${path}` });
+    await machine.disk.makeDirectory(path);
+    machine.mounts.push(...mounts);
+    await install();
+    expect(await sandbox()).toEqual(expected);
+    expect(await install()).toContain(`keep ${unitPath}`);
+  });
+
+  it('follows a link to the share, and opens all that a missing directory may become', async () => {
+    await init({ backup: 'file:/srv/backup' });
+    await install({ backupCheck: false });
+    expect(await sandbox()).toEqual(['ProtectSystem=full']);
+    await machine.disk.makeDirectory('/srv/backup');
+    machine.facts.set('/srv/backup', { realPath: '/mnt/nfs/backup' });
+    machine.mounts.push('/mnt/nfs');
+    expect(await install()).not.toContain('your changes');
+    expect(await sandbox()).toEqual(opening('/mnt'));
+  });
+
+  it.each([
+    ['is dead', () => Promise.reject(new Error('ESTALE')), 'ESTALE'],
+    ['hangs', () => new Promise<never>(() => {}), 'no response'],
+  ])('is installed while the share %s, if the check is skipped', async (_, respond, message) => {
+    await init({ backup: 'file:/mnt/backup' });
+    await machine.disk.makeDirectory('/mnt/backup');
+    machine.mounts.push('/mnt/backup');
+    const inspect = machine.inspect.bind(machine);
+    machine.inspect = (path) => (path === '/mnt/backup' ? respond() : inspect(path));
+    const hurried = Object.assign(Object.create(clock), {
+      setTimer: (ms: number, call: () => void) => clock.setTimer(ms / 100, call),
+    });
+    const run = (backupCheck: boolean) =>
+      installMachine(
+        '/c/broker-1',
+        { backupCheck, start: true, service: true },
+        { ...machine.context, clock: hurried },
+      );
+    await expectRefusal(() => run(true), message);
+    await run(false);
+    expect(await sandbox()).toEqual(opening('/mnt'));
+  });
+
+  /** Installs a broker, and returns its unit as it is now and as 0.4.0 wrote it. */
+  async function installOld(): Promise<readonly [string, string]> {
+    await init({ backup: 'file:/mnt/backup', set: ['processes=2'] });
+    await machine.disk.makeDirectory('/mnt/backup');
+    await install();
+    const unit = await read(unitPath);
+    const old = unit.replace('KillMode=mixed\n', '').replace('"-/mnt"', '"-/mnt/backup"');
+    return [unit, old.replace('Environment=BROKER_MEMORY_GIB=4', 'MemoryMax=8G')];
+  }
+
+  it('of 0.4.0 is reported by doctor, and replaced without a change of drop-ins', async () => {
+    const [unit, old] = await installOld();
+    await write(unitPath, old);
+    await write(`${unitPath}.d/override.conf`, '[Service]\nMemoryMax=16G\n');
+    const dropIns = await filesIn(`${unitPath}.d`);
+    expect(await checkService(machine.disk, '/deploy')).toMatchObject([{ status: 'warning' }]);
+    expect(await install({}, '/etc/streambus')).toContain('when you restart it');
+    expect([await read(unitPath), await read(`${unitPath}.old-1`)]).toEqual([unit, old]);
+    expect(await filesIn(`${unitPath}.d`)).toEqual(dropIns);
+    expect(await checkService(machine.disk, '/deploy')).toMatchObject([{ status: 'ok' }]);
+  });
+
+  it('loses no line that an operator has added or changed in it', async () => {
+    const [, old] = await installOld();
+    const edited = old
+      .replace('MemoryMax=8G', 'MemoryMax=infinity\nReadWritePaths="-/audit"')
+      .replace('#Environment=STREAMBUS_CONFIG', 'Environment=STREAMBUS_CONFIG')
+      .replace(/^ExecStart=.*/m, 'ExecStart=/opt/wrapper \\\n--all')
+      .replace('[Unit]', '[Unit]\nAfter=vault.service');
+    for (let run = 0; run < 2; run++) {
+      await write(unitPath, edited);
+      await install({}, '/etc/streambus');
+    }
+    expect((await read(`${unitPath}.d/00-kept.conf`)).split('\n').slice(2, -1)).toEqual([
+      '[Unit]',
+      'After=vault.service',
+      '[Service]',
+      'ExecStart=',
+      'ExecStart=/opt/wrapper  --all',
+      'Environment=STREAMBUS_CONFIG_STRICT=0.5',
+      'MemoryMax=infinity',
+      'ReadWritePaths="-/audit"',
+    ]);
+    expect(await read(unitPath)).toContain('\n#Environment=BROKER_MEMORY_GIB');
+    expect(await install({}, '/etc/streambus')).toContain(`keep ${unitPath}`);
+  });
+});
+
 describe('cluster install', () => {
   it('installs private files, runs doctor as the user before the start, and repeats without a change', async () => {
     await init(bucket);
@@ -409,8 +573,8 @@ describe('cluster install', () => {
     for (const line of [
       'RequiresMountsFor="/data/a b"',
       'ReadWritePaths="/data/a b"',
-      'ReadWritePaths="-/mnt/backup"',
-      'MemoryMax=8G',
+      'ReadWritePaths="-/mnt"',
+      'ProtectSystem=strict',
       'ExecStart="/usr/bin/node"',
     ])
       expect(unit).toContain(`\n${line}`);

@@ -5,6 +5,7 @@ import { parseLocation } from '@streambus/object-store';
 import { type Disk, nameSome } from '@streambus/runtime';
 import { existingDirectory } from '../doctor/check-disk.ts';
 import { readIdentity } from '../serve/stored-data.ts';
+import { directoryAboveShare, tryShare } from './backup-share.ts';
 import type { BrokerFiles } from './broker-files.ts';
 import { type InstallContext, type InstallOptions, mustRun, type Step, setPermissions } from './installation.ts';
 import { refusal, serviceName, stateDirectory, whyUnusable } from './layout.ts';
@@ -16,7 +17,8 @@ export interface StoragePlan {
   /** Undefined if the user does not exist yet. */
   readonly account: Account | undefined;
   readonly dataDir: string;
-  readonly backupDir: string | undefined;
+  /** The directory that the sandbox opens for a backup directory; undefined without one. */
+  readonly aboveBackup: string | undefined;
   readonly steps: readonly Step[];
 }
 
@@ -45,12 +47,10 @@ export async function planStorage(
   const dataDir = posix.resolve(stateDirectory, broker.config.dataDir);
   const place = backupLocation === undefined ? undefined : parseLocation(backupLocation);
   const backupDir = typeof place === 'string' ? place : undefined;
-  if (options.service)
-    for (const path of [dataDir, backupDir]) if (path !== undefined) await requireVisible(path, context);
+  if (options.service) await requireVisible(dataDir, context);
   await checkData(dataDir, broker, uid, options, context);
   const isShared = backupLocation?.endsWith('?mode=shared') === true;
-  const backup =
-    backupDir !== undefined && options.backupCheck ? await planBackup(backupDir, isShared, uid, context) : undefined;
+  const backup = backupDir === undefined ? undefined : await examineBackup(backupDir, isShared, uid, options, context);
   const steps = [
     ...planUser(uid, gid, backup?.uid, machine),
     // The unit's working directory is needed with any data.dir.
@@ -58,7 +58,36 @@ export async function planStorage(
     await planDirectory(dataDir, uid, machine),
     ...(backup?.steps ?? []),
   ];
-  return { account: uid === undefined || gid === undefined ? undefined : { uid, gid }, dataDir, backupDir, steps };
+  const account = uid === undefined || gid === undefined ? undefined : { uid, gid };
+  return { account, dataDir, aboveBackup: backup?.above, steps };
+}
+
+interface BackupPlan {
+  /** The id that a new user needs. */
+  readonly uid?: number;
+  readonly steps: readonly Step[];
+}
+
+async function examineBackup(
+  path: string,
+  isShared: boolean,
+  uid: number | undefined,
+  { service, backupCheck }: InstallOptions,
+  context: InstallContext,
+): Promise<BackupPlan & { readonly above: string }> {
+  const examine = async () => {
+    if (service) await requireVisible(path, context);
+    const plan = backupCheck ? await planBackup(path, isShared, uid, context) : { steps: [] };
+    return { plan, realPath: (await context.machine.inspect(path))?.realPath };
+  };
+  const found = await tryShare(examine(), context.clock);
+  if (!(found instanceof Error))
+    return { ...found.plan, above: await directoryAboveShare(path, found.realPath, context) };
+  if (backupCheck)
+    throw refusal(
+      `the backup directory ${path} does not work: ${found.message}; repair its share, or skip this check with --no-backup-check`,
+    );
+  return { steps: [], above: await directoryAboveShare(path, undefined, context) };
 }
 
 async function requireVisible(path: string, { disk, machine }: InstallContext): Promise<void> {
@@ -138,7 +167,7 @@ async function planBackup(
   isShared: boolean,
   uid: number | undefined,
   { disk, machine }: InstallContext,
-): Promise<{ readonly uid?: number; readonly steps: readonly Step[] }> {
+): Promise<BackupPlan> {
   const found = await machine.inspect(path);
   if (found === undefined)
     throw refusal(`the backup directory ${path} does not exist; mount the same share there on every machine`);
