@@ -1823,6 +1823,24 @@ importers:
         specifier: workspace:*
         version: link:../../../apps/broker
 
+  testing/checks/machines:
+    dependencies:
+      '@streambus-testing/harness':
+        specifier: workspace:*
+        version: link:../../libraries/harness
+      '@streambus-testing/namespaces':
+        specifier: workspace:*
+        version: link:../../libraries/namespaces
+      '@streambus/client':
+        specifier: workspace:*
+        version: link:../../../packages/client
+      '@streambus/kafka':
+        specifier: workspace:*
+        version: link:../../../packages/kafka
+      '@streambus/object-store':
+        specifier: workspace:*
+        version: link:../../../packages/object-store
+
   testing/checks/misuse:
     dependencies:
       '@streambus-testing/certificates':

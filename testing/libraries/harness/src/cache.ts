@@ -5,7 +5,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 
 /** What tests fetch or build is kept here, outside the repository. */
-const cacheDirectory = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'streambus-tests');
+const defaultDirectory = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'streambus-tests');
 
 /**
  * Resolves with a directory that `fill` has filled for the same `inputs`, now or in an earlier run. A fill that fails leaves nothing
@@ -15,6 +15,7 @@ export async function cached(
   name: string,
   inputs: readonly (string | Uint8Array)[],
   fill: (directory: string) => Promise<void>,
+  cacheDirectory: string = defaultDirectory,
 ): Promise<string> {
   const hash = createHash('sha256');
   for (const input of inputs) hash.update(input).update('\0');

@@ -1,0 +1,94 @@
+import { spawn } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { type Child, inNamespace, type ProgramResult, watchChild } from '@streambus-testing/harness';
+import type { AgentMessage, AgentRequest } from './protocol.ts';
+
+export interface Hardware {
+  readonly kernel: string;
+  /** Files in the format qcow2. The guest sees them as /dev/nvme0n1 and so on. */
+  readonly disks: readonly string[];
+  /** The value of qemu's `-nic`, without a model. */
+  readonly nic: string;
+  readonly namespace: string | undefined;
+  readonly consoleFile: string;
+}
+
+/** One run of qemu, from power on to power off. It does not outlive this process. */
+export class Qemu {
+  readonly process: Child;
+  /** Resolves when the agent runs; rejects if qemu ends before. */
+  readonly booted: Promise<void>;
+  readonly #input: NodeJS.WritableStream;
+  readonly #off: Promise<never>;
+  readonly #waiting = new Map<number, (result: ProgramResult) => void>();
+  #nextId = 0;
+
+  constructor(hardware: Hardware) {
+    // The kernel ends qemu even if this process is killed.
+    const command = ['--pdeathsig', 'KILL', 'qemu-system-x86_64', ...parametersOf(hardware)];
+    const child = spawn(...inNamespace(hardware.namespace, 'setpriv', command));
+    this.process = watchChild(child);
+    this.#input = child.stdin.on('error', () => {});
+    let stderr = '';
+    child.stderr.setEncoding('utf8').on('data', (text: string) => {
+      stderr += text;
+    });
+    this.#off = this.process.ended.then((end) => {
+      throw new Error(`the guest is off: qemu ended with ${end}\n${stderr}`);
+    });
+    const booted = Promise.withResolvers<void>();
+    this.booted = Promise.race([booted.promise, this.#off]);
+    createInterface(child.stdout).on('line', (line) => {
+      // A power cut can end a line early.
+      if (!line.endsWith('}')) return;
+      const message: AgentMessage = JSON.parse(line);
+      if (message.type === 'booted') return booted.resolve();
+      const { id, code, stdout, stderr } = message;
+      this.#waiting.get(id)?.({
+        code,
+        stdout: Buffer.from(stdout, 'base64'),
+        stderr: `${Buffer.from(stderr, 'base64')}`,
+      });
+      this.#waiting.delete(id);
+    });
+  }
+
+  execute(script: string, input: Uint8Array | string = ''): Promise<ProgramResult> {
+    const request: AgentRequest = { id: this.#nextId++, script, input: Buffer.from(input).toString('base64') };
+    const result = new Promise<ProgramResult>((resolve) => this.#waiting.set(request.id, resolve));
+    this.#input.write(`${JSON.stringify(request)}\n`);
+    return Promise.race([result, this.#off]);
+  }
+}
+
+/** Some virtual hosts have the device without the CPU's support, and a guest then never boots. */
+function hasKvm(): boolean {
+  return existsSync('/dev/kvm') && /\b(vmx|svm)\b/.test(readFileSync('/proc/cpuinfo', 'utf8'));
+}
+
+function parametersOf({ kernel, disks, nic, consoleFile }: Hardware): readonly string[] {
+  const kernelOptions = [
+    'root=/dev/nvme0n1 rootwait rw console=ttyS0 quiet panic=-1',
+    // The check of the timer fails on a busy host.
+    'no_timer_check',
+    // These save CPU time. With fixed addresses, qemu reuses the code that it has translated for another process.
+    'mitigations=off norandmaps cryptomgr.notests audit=0 apparmor=0 init_on_alloc=0',
+  ];
+  return [
+    // qemu takes the first accelerator that works.
+    ...(hasKvm() ? ['-accel', 'kvm'] : []),
+    ...['-accel', 'tcg', '-cpu', 'Nehalem', '-smp', '1', '-m', '2G'],
+    ...['-nodefaults', '-display', 'none', '-no-reboot'],
+    ...['-kernel', kernel, '-append', kernelOptions.join(' ')],
+    ...['-nic', `${nic},model=virtio-net-pci`],
+    ...['-device', 'nvme,serial=1'],
+    ...disks.flatMap((file, index) => [
+      // A flush of the guest reaches the host's page cache, which survives qemu. The host need not sync it.
+      ...['-drive', `file=${file},format=qcow2,if=none,id=disk${index},cache=unsafe`],
+      ...['-device', `nvme-ns,drive=disk${index},nsid=${index + 1}`],
+    ]),
+    ...['-chardev', `file,id=console,path=${consoleFile},append=on`, '-serial', 'chardev:console'],
+    ...['-chardev', 'stdio,id=agent,signal=off', '-device', 'virtio-serial', '-device', 'virtserialport,chardev=agent'],
+  ];
+}
