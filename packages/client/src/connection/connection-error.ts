@@ -59,6 +59,11 @@ const otherProtocols: readonly (readonly [begins: string, text: string])[] = [
 /** By the code or the message of an error of Node or OpenSSL. The first match counts. */
 const tlsDiagnoses: readonly (readonly [RegExp, ...Diagnosis])[] = [
   [
+    /UNABLE_TO_GET_ISSUER_CERT\b/,
+    'otherTls',
+    'has a certificate of a trusted intermediate CA that has expired, is not valid yet, or needs its root CA (as with "crl")',
+  ],
+  [
     /UNABLE_TO_GET_ISSUER_CERT|UNABLE_TO_VERIFY_LEAF_SIGNATURE|SELF_SIGNED_CERT|CERT_SIGNATURE_FAILURE/,
     'untrustedCertificate',
     'has a certificate that no trusted CA has issued: set "ca" in the option tls to the PEM text of its CA certificate',

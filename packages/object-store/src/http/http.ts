@@ -7,6 +7,7 @@ import {
 } from 'node:http';
 import { request as requestSecure, Agent as SecureAgent } from 'node:https';
 import type { Clock, Timer } from '@streambus/runtime';
+import { withTrustAnchors } from '@streambus/runtime/node';
 
 export interface HttpRequest {
   readonly method: string;
@@ -42,12 +43,21 @@ export interface HttpClientOptions {
 /** A body is written in chunks, so that progress resets the idle timeout. */
 const pieceBytes = 256 * 1024;
 
+/** Applies the anchors to each new connection, because a CA may expire while the store is open. */
+class AnchoredAgent extends SecureAgent {
+  override createConnection(
+    ...[options, ...others]: Parameters<SecureAgent['createConnection']>
+  ): ReturnType<SecureAgent['createConnection']> {
+    return super.createConnection(withTrustAnchors(options), ...others);
+  }
+}
+
 /** Creates a client with connections of its own. */
 export function createHttpClient(options: HttpClientOptions, clock: Clock): HttpClient {
   const { maxConnections: maxSockets, environment } = options;
   // The type definitions do not have `proxyEnv` yet.
   const agentOptions: object = { keepAlive: true, maxSockets, proxyEnv: { ...environment } };
-  const [plain, secure] = [new PlainAgent(agentOptions), new SecureAgent(agentOptions)];
+  const [plain, secure] = [new PlainAgent(agentOptions), new AnchoredAgent(agentOptions)];
   const open = new Set<ClientRequest>();
   return {
     send: (request) => send(request, { plain, secure, open }, options.silenceMs, clock),

@@ -7,6 +7,7 @@ import { loadTls } from './load-net.ts';
 import { nodeClock } from './node-clock.ts';
 import { NodeConnection } from './node-connection.ts';
 import { reasonOf } from './node-errors.ts';
+import { withTrustAnchors } from './trust-anchors.ts';
 
 /**
  * The CAs that a client trusts and its own certificate, as Node's TLS options. Without `ca`, Node's default CAs
@@ -34,7 +35,8 @@ export function secureClientConnection(
   const remote = formatAddress(connection.remoteAddress);
   const socket = connection.giveAway();
   return new Promise((resolve, reject) => {
-    const secured = loadTls().connect({ ...(isIP(host) === 0 && { servername: host }), ...options, socket, host });
+    const given = { ...(isIP(host) === 0 && { servername: host }), ...options, socket, host };
+    const secured = loadTls().connect(withTrustAnchors(given));
     const fail = (code: 'TLS_HANDSHAKE' | 'TLS_TIMEOUT' | 'TLS_CLOSED', why: string, cause?: Error): void => {
       timer.cancel();
       secured.destroy();

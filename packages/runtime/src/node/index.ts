@@ -4,6 +4,7 @@
  *
  * @packageDocumentation
  */
+export { fetchWithTrustAnchors } from './anchored-fetch.ts';
 export { type ClientTlsOptions, secureClientConnection } from './client-tls.ts';
 export { type ConsoleLoggerOptions, createConsoleLogger } from './console-logger.ts';
 export { collectGarbage } from './forced-collection.ts';
@@ -22,6 +23,7 @@ export { optimizeEarly } from './optimize-early.ts';
 export { processName } from './process-name.ts';
 export { createSignalSender, receiveSignals } from './process-signals.ts';
 export type { ResolveName } from './resolve-name.ts';
+export { withTrustAnchors } from './trust-anchors.ts';
 export { tuneGarbageCollection } from './tune-garbage-collection.ts';
 export { withInitialV8Flags } from './v8-flags.ts';
 export { keepYoungGenerationSmall } from './young-generation.ts';

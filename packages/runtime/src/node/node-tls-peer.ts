@@ -16,12 +16,28 @@ const foreignCodes: ReadonlySet<string> = new Set([
 
 /** The peer of a socket whose handshake is complete. */
 export function peerOf(socket: tls.TLSSocket, ownRole: TlsRole): TlsPeer {
+  // The declared type is Error, but Node returns the name of the error code.
+  const code = String(socket.authorizationError);
+  // Before `getPeerX509Certificate`, which takes the chain from a client's socket.
+  const issuerProblem = code === 'UNABLE_TO_GET_ISSUER_CERT' ? problemOfIssuers(socket) : undefined;
   const certificate = socket.getPeerX509Certificate();
   if (certificate === undefined) return { verified: false, problem: tlsProblems.none };
   if (socket.authorized) return { verified: true, ...describeCertificate(certificate) };
   const peerRole = ownRole === 'client' ? 'server' : 'client';
-  // The declared type is Error, but Node returns the name of the error code.
-  return { verified: false, problem: problemOf(String(socket.authorizationError), certificate, peerRole) };
+  return { verified: false, problem: issuerProblem ?? problemOf(code, certificate, peerRole) };
+}
+
+/** Outside its validity, a trusted intermediate CA is no anchor, and OpenSSL reports only that its root is missing. */
+function problemOfIssuers(socket: tls.TLSSocket): string | undefined {
+  const nowMs = nodeClock.wallTimeMs();
+  const seen = new Set<tls.DetailedPeerCertificate>();
+  let issuer: tls.DetailedPeerCertificate | undefined = socket.getPeerCertificate(true).issuerCertificate;
+  for (; issuer !== undefined && !seen.has(issuer); issuer = issuer.issuerCertificate) {
+    if (Date.parse(issuer.valid_to) <= nowMs) return tlsProblems.expiredIssuer;
+    if (Date.parse(issuer.valid_from) > nowMs) return tlsProblems.earlyIssuer;
+    seen.add(issuer);
+  }
+  return undefined;
 }
 
 function problemOf(code: string, certificate: X509Certificate, role: TlsRole): string {

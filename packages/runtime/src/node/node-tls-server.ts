@@ -18,6 +18,7 @@ import { NodeConnection } from './node-connection.ts';
 import { isOfOpenSsl, reasonOf } from './node-errors.ts';
 import { peerOf } from './node-tls-peer.ts';
 import { TlsAcceptor } from './tls-acceptor.ts';
+import { TrustAnchors } from './trust-anchors.ts';
 
 /** The first byte of a TLS connection: the content type of its first record (RFC 8446 section 5.1). */
 const handshakeRecord = 0x16;
@@ -43,7 +44,7 @@ export function createNodeTlsServer(options: TlsServerOptions): TlsServer {
 class NodeTlsServer implements TlsServer {
   readonly #options: TlsServerOptions;
   readonly #queue: HandshakeQueue;
-  #acceptor: TlsAcceptor;
+  #acceptor: () => TlsAcceptor;
 
   constructor(options: TlsServerOptions) {
     this.#options = options;
@@ -57,7 +58,7 @@ class NodeTlsServer implements TlsServer {
 
   async secure(connection: Connection): Promise<SecuredClient> {
     assert(connection instanceof NodeConnection, 'a TLS server of Node secures connections of createNodeNetwork alone');
-    const handshake = new Handshake(connection, this.#options, () => this.#acceptor);
+    const handshake = new Handshake(connection, this.#options, () => this.#acceptor());
     try {
       // Wait for the first byte, so that a silent client costs only a socket and no TLS state.
       const firstByte = await Promise.race([connection.firstByte(), handshake.result]);
@@ -71,7 +72,7 @@ class NodeTlsServer implements TlsServer {
   }
 }
 
-function createAcceptor(options: TlsServerOptions, credentials: TlsServerCredentials): TlsAcceptor {
+function createAcceptor(options: TlsServerOptions, credentials: TlsServerCredentials): () => TlsAcceptor {
   // Node would take a missing certificate for none, and missing CAs for those of the system.
   checkFields(
     'credentials',
@@ -80,14 +81,23 @@ function createAcceptor(options: TlsServerOptions, credentials: TlsServerCredent
     undefined,
     (message) => new TlsError('TLS_CREDENTIALS', message),
   );
-  const { clientCertificates, protocols } = options;
+  const { certificate, privateKey, authorities } = credentials;
+  const create = (ca: string | string[]): TlsAcceptor =>
+    acceptorOf(options, { cert: certificate, key: privateKey, ca });
+  if (authorities !== undefined) return new TrustAnchors([authorities]).follow(create);
+  // With an empty list, Node would trust the system's CAs. The server's own intermediate CAs must not become anchors.
+  const acceptor = create(certificate);
+  return () => acceptor;
+}
+
+function acceptorOf(
+  { clientCertificates, protocols }: TlsServerOptions,
+  stores: tls.SecureContextOptions,
+): TlsAcceptor {
   const versions = [...protocols].sort();
   try {
     return new TlsAcceptor({
-      cert: credentials.certificate,
-      key: credentials.privateKey,
-      // With an empty list, Node would trust the system's certificate authorities.
-      ca: credentials.authorities ?? credentials.certificate,
+      ...stores,
       minVersion: versions[0] ?? 'TLSv1.3',
       maxVersion: versions.at(-1) ?? 'TLSv1.3',
       requestCert: clientCertificates !== 'none',

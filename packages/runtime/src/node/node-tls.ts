@@ -12,13 +12,14 @@ import {
   type TlsErrorCode,
   type TlsSecureOptions,
 } from '../ports/tls.ts';
-import { describeCertificate, readCredentials } from '../ports/tls-certificates.ts';
+import { type CertificateChain, describeCertificate, readCredentials } from '../ports/tls-certificates.ts';
 import { loadTls } from './load-net.ts';
 import { nodeClock } from './node-clock.ts';
 import { NodeConnection } from './node-connection.ts';
 import { isOfOpenSsl, reasonOf } from './node-errors.ts';
 import { peerOf } from './node-tls-peer.ts';
 import { type HandshakeHandlers, TlsAcceptor } from './tls-acceptor.ts';
+import { TrustAnchors } from './trust-anchors.ts';
 
 /** Creates a {@link Tls} with OpenSSL for connections of `createNodeNetwork`. */
 export function createNodeTls(): Tls {
@@ -32,7 +33,7 @@ const handshakeRecord = 0x16;
 
 class NodeTls implements Tls {
   /** Parsing credentials takes about a millisecond. A reload passes a new object. */
-  readonly #prepared = new WeakMap<TlsCredentials, PreparedCredentials>();
+  readonly #prepared = new WeakMap<TlsCredentials, () => PreparedCredentials>();
 
   checkCredentials(credentials: TlsCredentials): TlsCertificate {
     return this.#prepare(credentials).certificate;
@@ -69,7 +70,7 @@ class NodeTls implements Tls {
       prepared = prepareCredentials(credentials);
       this.#prepared.set(credentials, prepared);
     }
-    return prepared;
+    return prepared();
   }
 }
 
@@ -145,13 +146,17 @@ interface PreparedCredentials {
 }
 
 /** @throws TlsError `TLS_CREDENTIALS` */
-function prepareCredentials(credentials: TlsCredentials): PreparedCredentials {
+function prepareCredentials(credentials: TlsCredentials): () => PreparedCredentials {
   const { chain, authorities } = readCredentials(credentials);
+  return new TrustAnchors(authorities.map(String)).follow((ca) => createContexts(chain, credentials.privateKey, ca));
+}
+
+function createContexts(chain: CertificateChain, key: string, ca: string[]): PreparedCredentials {
   const options: tls.SecureContextOptions = {
     cert: chain.map(String).join(''),
-    key: credentials.privateKey,
+    key,
     // With an empty list, Node would trust the system's certificate authorities.
-    ca: authorities.map(String),
+    ca,
     minVersion: 'TLSv1.3',
   };
   try {

@@ -92,6 +92,7 @@ export const tlsProblems = {
   expired: (validUntilMs: number): string => `the certificate expired at ${isoTime(validUntilMs)}`,
   early: (validFromMs: number): string => `the certificate is not valid before ${isoTime(validFromMs)}`,
   expiredIssuer: 'the certificate of one of its CAs has expired',
+  earlyIssuer: 'the certificate of one of its CAs is not valid yet',
   otherRole: (role: TlsRole): string => `the certificate may not be used by a ${role}`,
   other: (code: string): string => `the certificate was rejected: ${code}`,
 } as const;

@@ -18,7 +18,9 @@ export function problemOf(
   if (validUntilMs < against.wallTimeMs) return tlsProblems.expired(validUntilMs);
   if (validFromMs > against.wallTimeMs) return tlsProblems.early(validFromMs);
   if (issuers.some(({ validToDate }) => validToDate.getTime() < against.wallTimeMs)) return tlsProblems.expiredIssuer;
-  if (!mayServeAs(certificate, against.role)) return tlsProblems.otherRole(against.role);
+  if (issuers.some(({ validFromDate }) => validFromDate.getTime() > against.wallTimeMs)) return tlsProblems.earlyIssuer;
+  if (![certificate, ...issuers].every((each) => mayServeAs(each, against.role)))
+    return tlsProblems.otherRole(against.role);
   return undefined;
 }
 
@@ -31,7 +33,7 @@ function issuersOf(
   let last = certificate;
   while (issuers.length < pathLengthMax) {
     const issued = last;
-    const ca = authorities.find((one) => hasIssued(one, issued));
+    const ca = authorities.find((one) => (one.ca || one.raw.equals(issued.raw)) && hasIssued(one, issued));
     if (ca !== undefined) return [...issuers, ca];
     const issuer = intermediates.find((one) => one.ca && hasIssued(one, issued));
     if (issuer === undefined) return undefined;

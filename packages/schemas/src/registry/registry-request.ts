@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { RequestOptions } from 'node:https';
 import { withDeadline } from '@streambus/runtime';
-import { nodeClock } from '@streambus/runtime/node';
+import { fetchWithTrustAnchors, nodeClock, withTrustAnchors } from '@streambus/runtime/node';
 import { askInTurn, type Verdict } from './ask-in-turn.ts';
 import { createResponseError, isSchemaResponse } from './registered-schemas.ts';
 
@@ -141,14 +141,15 @@ async function get(
   signal: AbortSignal,
 ): Promise<TextResponse> {
   if (tls === undefined || !/^https:/i.test(url)) {
-    const response = await fetch(url, { headers, signal });
+    const response = await fetchWithTrustAnchors(url, { headers, signal });
     return { ok: response.ok, status: response.status, text: await response.text() };
   }
   // `fetch` takes no TLS options. Requests are rare, so each has a connection of its own.
   const https = await import('node:https');
+  const options = withTrustAnchors(tls as RequestOptions);
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     https
-      .get(url, { ...(tls as RequestOptions), headers: Object.fromEntries(headers), signal, agent: false }, resolve)
+      .get(url, { ...options, headers: Object.fromEntries(headers), signal, agent: false }, resolve)
       .on('error', reject);
   });
   const { statusCode: status = 0 } = response;

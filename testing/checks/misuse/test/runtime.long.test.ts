@@ -85,6 +85,7 @@ await misuse('@streambus/runtime', {
       rethrowProgrammingError createCounter() createHistogram createMeters advancedClock CallTracker ReadOnlyFile openToVerify
       Backoff ByteRate Closers() Listeners() PacedCalls SerialQueue() StepQueue createConnectionPair observeConnection copyMemory
       returnMemory takeMemory withTurnTime createTurns mapInTurns nextTurn runInTurns defer() delay untilAborted onAbort withDeadline Semaphore createLimiter()
+      node:withTrustAnchors node:fetchWithTrustAnchors
       node:secureClientConnection node:connectWithSocket node:listenForProcesses node:withHandedConnections
       node:createSignalSender node:receiveSignals node:nodeClock node:nodeRandom.bytes node:createNodeTls()
       node:createNodeTlsServer().secure node:createNodeDisk().openUncached node:createNodeDisk().readFolders

@@ -11,6 +11,7 @@ import {
   toError,
   withDeadline,
 } from '@streambus/runtime';
+import { fetchWithTrustAnchors } from '@streambus/runtime/node';
 import type { createLocalJWKSet, FlattenedJWSInput, JSONWebKeySet, JWSHeaderParameters } from 'jose';
 
 type Keys = ReturnType<typeof createLocalJWKSet>;
@@ -125,7 +126,7 @@ export class KeySet {
 
   #download(url: string): Promise<string> {
     const download = async (signal: AbortSignal): Promise<string> => {
-      const response = await fetch(url, { signal }).catch(rethrowAsInputError);
+      const response = await fetchWithTrustAnchors(url, { signal }).catch(rethrowAsInputError);
       if (!response.ok) throw new Error(`the response is ${response.status}`);
       return await response.text().catch(rethrowAsInputError);
     };

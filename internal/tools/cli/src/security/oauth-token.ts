@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { toError, withDeadline } from '@streambus/runtime';
-import { nodeClock } from '@streambus/runtime/node';
+import { fetchWithTrustAnchors, nodeClock } from '@streambus/runtime/node';
 import { isLoopback } from '@streambus/settings';
 import { type InputContext, readFileOption } from '../records/input.ts';
 
@@ -33,7 +33,7 @@ export async function readToken(
 
 async function postForToken(url: URL, request: RequestInit): Promise<string> {
   const post = async (signal: AbortSignal): Promise<string> => {
-    const response = await fetch(url, { ...request, signal });
+    const response = await fetchWithTrustAnchors(url, { ...request, signal });
     if (!response.ok) throw new Error(`it responded with status ${response.status}`);
     const result: unknown = await response.json();
     const token = typeof result === 'object' && result !== null && 'access_token' in result && result.access_token;

@@ -18,6 +18,7 @@ import {
   tlsWithPeers,
 } from '@streambus/settings';
 import { type Finding, ok, problem, warning } from './finding.ts';
+import { tryHandshake } from './try-handshake.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
 const warnBeforeMs = 30 * dayMs;
@@ -32,6 +33,8 @@ interface Place {
   /** The host by which others connect. */
   readonly host: string | undefined;
   readonly verifiesClients?: boolean;
+  /** Other brokers verify the certificate, usually with the same truststore. */
+  readonly isPeer?: boolean;
 }
 
 /** Checks the certificate of each listener with TLS. */
@@ -49,6 +52,7 @@ export async function checkCertificates(
         const nowMs = clock.wallTimeMs();
         return [
           ...checkCredentials(place, credentials, nowMs),
+          ...(await checkPeerTrust(place, credentials)),
           ...checkAuthority(place, credentials, nowMs),
           ...checkLapsedAuthorities(place, credentials, nowMs),
         ];
@@ -72,7 +76,10 @@ function placesOf(config: BrokerConfig): readonly Place[] {
         verifiesClients,
       }));
     }),
-    ...place('peer.listen', tlsWithPeers(config), peerAdvertiseOf(config)?.host),
+    ...place('peer.listen', tlsWithPeers(config), peerAdvertiseOf(config)?.host).map((each) => ({
+      ...each,
+      isPeer: true,
+    })),
     ...place('admin.listen', tlsOfAdmin(config), undefined),
   ];
 }
@@ -104,9 +111,24 @@ function checkCredentials({ name, host }: Place, credentials: StoredCredentials,
   }
   if (!isComplete([own, ...issuers], certificatesIn(credentials.authorities ?? ''))) {
     const text = `${name}: the certificate is issued by "${(issuers.at(-1) ?? own).issuer.replaceAll('\n', ', ')}", whose certificate is missing`;
-    add(warning(check, text, 'append the intermediate certificates to the file: clients may know the root only'));
+    const advice =
+      'append the intermediate certificates to the file: clients may know the root only. If it has them all, add that CA to the truststore';
+    add(warning(check, text, advice));
   }
   return findings.length > 0 ? findings : [ok(check, `${name}: valid until ${until}`)];
+}
+
+/** Finds what only OpenSSL knows, such as name constraints. Validity has its own findings. */
+async function checkPeerTrust(
+  { name, isPeer }: Place,
+  { authorities, ...own }: StoredCredentials,
+): Promise<readonly Finding[]> {
+  if (isPeer !== true || authorities === undefined) return [];
+  const code = await tryHandshake({ ...own, authorities });
+  if (code === undefined || code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID') return [];
+  const text = `${name}: brokers with this truststore refuse this certificate (${code})`;
+  const advice = `the truststore needs a valid CA of its chain, which allows its names, and both client and server authentication; see ${manualPage('reference/security')}`;
+  return [warning(check, text, advice)];
 }
 
 function checkAuthority({ name }: Place, credentials: StoredCredentials, nowMs: number): readonly Finding[] {
@@ -135,13 +157,14 @@ function checkLapsedAuthorities(
     });
 }
 
-/** Whether each certificate is issued by the next, and the last one by a CA that may be a root. */
+/** Whether each certificate is issued by the next, and one of them by a trusted CA, which need not be a root. */
 function isComplete(chain: readonly X509Certificate[], authorities: readonly X509Certificate[]): boolean {
   const isLinked = chain.every((each, index) => {
     const issuer = chain[index + 1];
     return issuer === undefined || each.checkIssued(issuer);
   });
-  const last = chain.at(-1);
+  const isTrusted = (issued: X509Certificate): boolean =>
+    authorities.some((each) => issued.checkIssued(each) && issued.verify(each.publicKey));
   // Without a trust store, the last issuer cannot be verified.
-  return isLinked && (authorities.length === 0 || authorities.some((each) => last?.checkIssued(each) === true));
+  return isLinked && (authorities.length === 0 || chain.some(isTrusted));
 }

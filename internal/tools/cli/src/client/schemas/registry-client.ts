@@ -1,7 +1,7 @@
 import { Agent, type ClientRequest, type IncomingMessage, request as requestHttp } from 'node:http';
 import { request as requestHttps, Agent as TlsAgent } from 'node:https';
 import { toError } from '@streambus/runtime';
-import { type ClientTlsOptions, nodeClock } from '@streambus/runtime/node';
+import { type ClientTlsOptions, nodeClock, withTrustAnchors } from '@streambus/runtime/node';
 import type { SaslCredentials } from '@streambus/security';
 import { CliError } from '../../base/errors.ts';
 import { parseJson } from '../../base/parse-json.ts';
@@ -66,7 +66,7 @@ export class RegistryClient {
     this.#access = access;
     this.#urls = access.urls.map((url) => url.replace(/\/+$/, ''));
     const options = { keepAlive: true, maxSockets: 16 };
-    this.#agents = { http: new Agent(options), https: new TlsAgent({ ...options, ...access.tls }) };
+    this.#agents = { http: new Agent(options), https: new TlsAgent(withTrustAnchors({ ...options, ...access.tls })) };
   }
 
   /** The address that responded last. */
