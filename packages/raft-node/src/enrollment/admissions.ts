@@ -116,3 +116,8 @@ export class Admissions {
     return index === undefined ? undefined : { index, term };
   }
 }
+
+/** Whether a leader's reason to wait is a step of an admission, and no refusal. Older leaders send the same texts. */
+export function isAdmitting(reason: string): boolean {
+  return /^it (is adding node|has just admitted|checks that no other node) /.test(reason);
+}

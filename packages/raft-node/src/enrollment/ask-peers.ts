@@ -5,6 +5,7 @@ import type { Admission } from '../storage/identity.ts';
 import { decide, isVacantFor, type Outcome, type Round } from './decide.ts';
 import { decodeResponse, type EnrollRequest, encode } from './messages.ts';
 import type { Outsiders } from './outsiders.ts';
+import type { EnrollmentProgress } from './progress.ts';
 import { certificateNamesOf, type EnrollmentDependencies, type EnrollmentSettings } from './settings.ts';
 
 const minBackoffMs = 50;
@@ -17,6 +18,7 @@ export interface AskPeersOptions {
   /** This node's own. */
   readonly address: string;
   readonly outsiders: Outsiders;
+  readonly progress: EnrollmentProgress;
   readonly signal: AbortSignal;
   readonly onProblem: (problem: string) => void;
 }
@@ -28,7 +30,7 @@ export interface AskPeersOptions {
 export async function askPeers(
   currentSettings: () => EnrollmentSettings,
   dependencies: EnrollmentDependencies,
-  { address, outsiders, signal, onProblem }: AskPeersOptions,
+  { address, outsiders, progress, signal, onProblem }: AskPeersOptions,
 ): Promise<Admission | 'bootstrap'> {
   const { clusterId, nodeId: from, peers, members } = currentSettings();
   const configured = Object.entries(peers).map(([id, at]) => [Number(id), at] as const);
@@ -48,6 +50,7 @@ export async function askPeers(
     const responses = new Map(await Promise.all(round));
     const decision = decide(members, responses, outsiders.veto);
     if ('start' in decision) return decision.start;
+    progress.onRound(responses, outsiders.veto);
     onProblem(decision.problem);
     previous = responses;
     await delay(dependencies.clock, backoffMs, signal);

@@ -42,12 +42,17 @@ export function isVacantFor(peer: number, previous: Round): boolean {
   return hasResponded && [...previous.values()].every(({ type }) => type !== 'occupied');
 }
 
+export function agreesToFound(response: Outcome, voters: readonly number[]): boolean {
+  if (response.type !== 'new') return false;
+  return response.voters.length === voters.length && voters.every((id) => response.voters.includes(id));
+}
+
 function problemOf(response: Exclude<Outcome, Admission>, voters: readonly number[]): string | undefined {
   switch (response.type) {
-    case 'new': {
-      const isSame = response.voters.length === voters.length && voters.every((id) => response.voters.includes(id));
-      return isSame ? undefined : `it would found a cluster of other peers (${response.voters.join(', ')})`;
-    }
+    case 'new':
+      return agreesToFound(response, voters)
+        ? undefined
+        : `it would found a cluster of other peers (${response.voters.join(', ')})`;
     case 'occupied':
       return 'it is connected to another process with this nodeId';
     case 'redirect':

@@ -22,6 +22,7 @@ import type { OpenedStorage } from '../storage/replica-storage.ts';
 import { type AskPeersOptions, askPeers } from './ask-peers.ts';
 import { decodeRequest, encode, wait } from './messages.ts';
 import { Outsiders } from './outsiders.ts';
+import { EnrollmentProgress } from './progress.ts';
 import { Responder } from './responder.ts';
 import type { EnrollmentDependencies, EnrollmentSettings } from './settings.ts';
 
@@ -47,13 +48,16 @@ export class Enrollment implements StartGate {
   readonly #stopped = new AbortController();
   readonly #foundEmpty = Promise.withResolvers<void>();
   /** Resolves when this node listens, or with undefined when it stops before that. */
-  readonly #listening = Promise.withResolvers<Pick<AskPeersOptions, 'address' | 'outsiders'> | undefined>();
+  readonly #listening = Promise.withResolvers<
+    Pick<AskPeersOptions, 'address' | 'outsiders' | 'progress'> | undefined
+  >();
   readonly #waiters = new Set<Deferred<void>>();
   #waiting: { readonly proposals: PendingProposals; readonly stopTicker: StopTicker } | undefined;
   #storage: OpenedStorage | 'empty' | undefined;
   #admission: Admission | undefined;
   #responder: Responder | undefined;
   #outsiders: Outsiders | undefined;
+  #progress: EnrollmentProgress | undefined;
   #problem = 'no peer has responded yet';
 
   constructor(settings: EnrollmentSettings, dependencies: EnrollmentDependencies) {
@@ -75,11 +79,13 @@ export class Enrollment implements StartGate {
   onListening(node: RaftNode, transport: Transport, address: string): void {
     this.#responder = new Responder(this.#settings, this.#dependencies, node, transport);
     addressExchangeOf(node).onEnrolled = (...claim) => this.#forgetReplaced(...claim);
+    const progress = new EnrollmentProgress(node, this.#settings.members);
+    this.#progress = progress;
     if (this.#storage !== 'empty') return;
     const outsiders = new Outsiders(this.#settings, this.#dependencies.clock);
     transport.subscribe({ onPeerAddress: (peer) => outsiders.onDialed(peer) });
     this.#outsiders = outsiders;
-    this.#listening.resolve({ address, outsiders });
+    this.#listening.resolve({ address, outsiders, progress });
   }
 
   onCredentialsReloaded(credentials: TlsCredentials): void {
@@ -187,7 +193,9 @@ export class Enrollment implements StartGate {
     const attempt = async (): Promise<void> => {
       if ((await disk.stat(this.#markerPath)) === undefined) return;
       this.#problem = 'it is a learner, and has not caught up with a leader';
-      await node.readBarrier({ signal });
+      const caughtUp = node.readBarrier({ signal });
+      this.#progress?.onCatchingUp(caughtUp);
+      await caughtUp;
       const { nodeId: id, members } = node.status();
       // After a later removal, the learner of this id may be another directory.
       const isCurrent = (knownPeers.marks.forgottenAt(id) ?? 0) <= enrolledAt;

@@ -6,6 +6,9 @@ import { type EnrollmentSettings, redialMs } from './settings.ts';
 
 const maxOutsiders = 64;
 
+/** The only veto that ends. Peers recognize it by this text. */
+export const listeningVeto = 'it listens for members of an existing cluster';
+
 /**
  * The nodes outside `peers` that have dialed an empty node. Empty nodes do not dial, so these belong to a cluster, which
  * may have outgrown `peers`. They are never forgotten, because their silence would not show that it is gone.
@@ -41,6 +44,6 @@ export class Outsiders {
     if (id !== undefined)
       return `it was dialed by node ${id}, which is not in its peers, so a cluster exists (to found another, stop that node and restart the empty ones)`;
     const hasListened = this.#clock.monotonicMs() - this.#listensSinceMs >= redialMs;
-    return hasListened ? undefined : 'it listens for members of an existing cluster';
+    return hasListened ? undefined : listeningVeto;
   }
 }

@@ -35,6 +35,7 @@ export interface WatchOptions {
   /**
    * The first step has every transaction acknowledged before it was requested. The watch fails with
    * `RAFT_NODE_NOT_LEADER` if this node cannot catch up with a leader for three election timeouts, then or later.
+   * That time restarts while all peers found the cluster with `whenEmpty: 'enroll'`, or a leader enrolls this node.
    * Default false: on a node that is cut off, the watch is silent.
    */
   readonly requireLeader?: boolean | undefined;

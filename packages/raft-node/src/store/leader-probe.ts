@@ -1,5 +1,6 @@
 import { type Clock, type Timer, toError } from '@streambus/runtime';
 import type { RaftNode } from '../api/raft-node.ts';
+import { enrollmentProgressOf } from '../enrollment/progress.ts';
 import { RaftNodeError } from '../errors/errors.ts';
 import { withCallOptions } from './call-options.ts';
 
@@ -29,6 +30,17 @@ export class LeaderProbe {
 
   /** @returns undefined once this node has every transaction that was acknowledged before the call */
   async check(): Promise<Error | undefined> {
+    const progress = enrollmentProgressOf(this.#node);
+    // An enrollment takes longer than the deadline even if nothing is wrong, so the deadline restarts while it advances.
+    for (;;) {
+      const hasAdvanced = progress?.observe();
+      const failure = await this.#checkOnce();
+      const isOverdue = failure instanceof RaftNodeError && failure.code === 'RAFT_NODE_NOT_LEADER';
+      if (!isOverdue || hasAdvanced?.() !== true) return failure;
+    }
+  }
+
+  async #checkOnce(): Promise<Error | undefined> {
     const timeoutMs = deadlineElectionTimeouts * this.#electionTimeoutMs;
     try {
       await withCallOptions(this.#clock, { timeoutMs }, (wait) => this.#node.readBarrier(wait));
@@ -37,7 +49,13 @@ export class LeaderProbe {
     } catch (cause) {
       if (!(cause instanceof RaftNodeError) || cause.code !== 'RAFT_NODE_ABORTED') return toError(cause);
       const message = `the watch has requireLeader, and this node has not caught up with a leader for ${timeoutMs} ms`;
-      return new RaftNodeError('RAFT_NODE_NOT_LEADER', message, { retriable: true, cause });
+      // This names the peers for which an empty node waits.
+      const detail =
+        this.#node.status().phase === 'starting' ? /node \d+ waits to enroll.*/s.exec(cause.message) : null;
+      return new RaftNodeError('RAFT_NODE_NOT_LEADER', [message, ...(detail ?? [])].join('; '), {
+        retriable: true,
+        cause,
+      });
     }
   }
 
