@@ -19,7 +19,7 @@ import {
 } from '@streambus/raft';
 import { assert, reportIfProgrammingError, StreamBusError, toError } from '@streambus/runtime';
 import type { SessionStamp } from '../api/session.ts';
-import { RaftNodeError } from '../errors/errors.ts';
+import { olderCopyError, RaftNodeError } from '../errors/errors.ts';
 import { withAddresses } from '../membership/member-addresses.ts';
 import type { Appended, CheckedChange, ForwardRequest, ForwardResponse } from '../messages/forward-message.ts';
 import { refuseChange } from '../proposals/change-rules.ts';
@@ -576,8 +576,7 @@ function dataOf(run: Run): readonly Uint8Array[] {
 function requireWholeLog({ type, commit, from, term }: Message, raft: Raft): void {
   if (type !== MessageType.heartbeat || commit <= raft.lastIndex || term < raft.term) return;
   const message = `node ${raft.id} acknowledged entries up to ${commit} to node ${from}, but its log ends at ${raft.lastIndex}`;
-  throw new RaftNodeError(
-    'RAFT_NODE_IDENTITY_MISSING',
+  throw olderCopyError(
     `${message}: later votes and acknowledged entries are lost. Its directory was emptied, truncated, or restored from an older copy`,
   );
 }

@@ -15,7 +15,7 @@ import { isRefused, randomUuid, reportIfProgrammingError } from '@streambus/runt
 import { DiskWatch } from '../election/disk-watch.ts';
 import { EagerElection } from '../election/eager-election.ts';
 import { SlowLeaderWatch } from '../election/slow-leader-watch.ts';
-import { RaftNodeError } from '../errors/errors.ts';
+import { olderCopyError, RaftNodeError } from '../errors/errors.ts';
 import { ConditionWaiters } from '../membership/condition-waiters.ts';
 import { FoundingGuard, initialIndex, refusedByGuest } from '../membership/founding-guard.ts';
 import { RemovalWatch } from '../membership/removal-watch.ts';
@@ -305,10 +305,7 @@ export class Supervisor {
       throw refusedByGuest(raft.id, by);
     if (isOlderCopy === true) {
       const older = `node ${by} knows a later state of the storage of node ${raft.id}: this directory is an older copy`;
-      throw new RaftNodeError(
-        'RAFT_NODE_IDENTITY_MISSING',
-        `${older}, and later votes and acknowledged entries are lost`,
-      );
+      throw olderCopyError(`${older}, and later votes and acknowledged entries are lost`);
     }
     const message = `node ${by} knows node ${raft.id} with storage ${knownStorageId}; this one is ${identity.storageId}`;
     // New storage may have replaced the storage that the peer knows. The same applies to an initial voter's storage,

@@ -1,4 +1,4 @@
-import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
+import { manualPage, StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
 
 /**
  * Codes of {@link RaftNodeError}. `rejected` and `unknown` are outcomes: the proposal was certainly not applied, or may
@@ -111,4 +111,15 @@ export function invalidOptions(message: string): RaftNodeError {
 export function removedError(nodeId: number, clusterId: string): RaftNodeError {
   const remedy = "stop it; to add it again, start it on an empty directory with whenEmpty 'join' or 'enroll'";
   return new RaftNodeError('RAFT_NODE_REMOVED', `node ${nodeId} was removed from cluster "${clusterId}": ${remedy}`);
+}
+
+/**
+ * The error of a node whose peers know a later state of its directory. Replacing the directory needs a majority, and
+ * would destroy data if the others were restored too.
+ */
+export function olderCopyError(finding: string): RaftNodeError {
+  return new RaftNodeError(
+    'RAFT_NODE_IDENTITY_MISSING',
+    `${finding}. If all directories were restored from snapshots, keep them: stop all nodes, call forceNewCluster on the newest, and add the others again on empty directories; see ${manualPage('guides/back-up-a-raft-store')}`,
+  );
 }

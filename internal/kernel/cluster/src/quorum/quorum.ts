@@ -266,14 +266,20 @@ function explainLostMetadata(thrown: unknown, { config, identity, peers }: Metad
   const isLost = error instanceof RaftNodeError && lostCodes.includes(error.code);
   if (!isLost) return error;
   const { dataDir, nodeId } = config;
-  const loss = `broker ${nodeId} has lost metadata of cluster ${identity.clusterId} in ${raftDirectoryOf(dataDir, identity.recoveries)}, and must not vote without it: ${error.message}`;
+  // The node's own advice for restored directories names a function that operators of a broker do not have.
+  const [finding, restoreAdvice] = error.message.split('. If all directories were restored');
+  const loss = `broker ${nodeId} has lost metadata of cluster ${identity.clusterId} in ${raftDirectoryOf(dataDir, identity.recoveries)}, and must not vote without it: ${finding}`;
   const other = peers.find(({ id }) => id !== nodeId);
   const remedy =
     other === undefined
       ? `Restore ${dataDir} from a backup that was made while the broker was stopped, or start a new cluster with an empty data.dir`
       : `To copy everything from the other brokers, run "streambus cluster replace ${nodeId} --bootstrap HOST:PORT" with the Kafka address of a running broker, ` +
         `then start broker ${nodeId} with an empty data.dir and --join ${formatSocketAddress(other.address)} instead of --peers (on an installed machine: "streambus cluster install --join"). That requires a majority of the brokers; without one, see ${manualPage('reference/troubleshooting')}`;
-  return new BrokerError('BROKER_METADATA_LOST', `${loss}. ${remedy}`, { cause: error });
+  const restored =
+    restoreAdvice === undefined
+      ? ''
+      : `If all brokers were restored from snapshots, keep their directories: stop them, run "streambus cluster recover --data-dir DIR" on the newest, and let the others join it; see ${manualPage('guides/restore')}. Otherwise: `;
+  return new BrokerError('BROKER_METADATA_LOST', `${loss}. ${restored}${remedy}`, { cause: error });
 }
 
 const lostCodes: readonly string[] = ['RAFT_NODE_IDENTITY_MISSING', 'RAFT_NODE_STORAGE_DAMAGED'];
