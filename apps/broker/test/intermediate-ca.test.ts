@@ -41,7 +41,7 @@ it('brokers that trust only an intermediate CA form a cluster', async () => {
 
 it('a listener and the command line trust an intermediate CA, and not its sibling', async () => {
   await using broker = await startShiftable({
-    listeners: 'SSL://127.0.0.1:0',
+    listeners: [{ name: 'SSL', host: '127.0.0.1', port: 0 }],
     sslKeystoreLocation: write(issue(ours)),
     sslTruststoreLocation: write(ours.certificate),
     sslClientAuth: 'required',
