@@ -3,6 +3,11 @@ apiVersion: v1
 kind: Pod
 metadata:
   name: streambus-admin
+  labels:
+    app.kubernetes.io/component: admin
+    app.kubernetes.io/instance: streambus
+    app.kubernetes.io/name: streambus-admin
+    app.kubernetes.io/part-of: streambus
 spec:
   terminationGracePeriodSeconds: 1
   automountServiceAccountToken: false

@@ -1,11 +1,15 @@
 # Generated from deploy/helm/streambus: see deploy/README.md.
-# Checksum: 9e5e0bae0e205690
+# Checksum: 6fd3fb20f3c2aef4
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: streambus
-  labels: {}
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: streambus
+    app.kubernetes.io/name: streambus
+    app.kubernetes.io/part-of: streambus
 spec:
   selector:
     matchLabels: { app: streambus }

@@ -1,11 +1,16 @@
 # Generated from deploy/helm/streambus: see deploy/README.md.
-# Checksum: fe824ac52de48b50
+# Checksum: ad92c33036de407d
 ---
 apiVersion: v1
 kind: Service
 metadata:
   name: streambus
-  labels: { app: streambus }
+  labels:
+    app: streambus
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: streambus
+    app.kubernetes.io/name: streambus
+    app.kubernetes.io/part-of: streambus
 spec:
   # Clients and brokers connect to individual brokers by name.
   clusterIP: None
@@ -21,7 +26,12 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: streambus
-  labels: { app: streambus }
+  labels:
+    app: streambus
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: streambus
+    app.kubernetes.io/name: streambus
+    app.kubernetes.io/part-of: streambus
 spec:
   maxUnavailable: 1
   selector:
@@ -31,7 +41,12 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: streambus
-  labels: { app: streambus }
+  labels:
+    app: streambus
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: streambus
+    app.kubernetes.io/name: streambus
+    app.kubernetes.io/part-of: streambus
 spec:
   serviceName: streambus
   replicas: 3
@@ -44,6 +59,10 @@ spec:
     metadata:
       labels:
         app: streambus
+        app.kubernetes.io/component: broker
+        app.kubernetes.io/instance: streambus
+        app.kubernetes.io/name: streambus
+        app.kubernetes.io/part-of: streambus
     spec:
       # The longest that preStop can take, plus shutdown.timeout.ms.
       terminationGracePeriodSeconds: 150
@@ -75,6 +94,13 @@ spec:
             - |
               set -e
               id="${HOSTNAME##*-}"
+              # A node's kernel may lack IPv6, so only a pod with such an address listens on [::], which includes IPv4.
+              case "$POD_IP" in *:*) any='[::]' ;; *) any=0.0.0.0 ;; esac
+              # A new pod has a new address, which the cluster's DNS and a Java client can each take 30 seconds to notice.
+              # Images up to 0.4.0 would refuse this setting.
+              if (cd / && env -i PATH="$PATH" streambus config) | grep -q '^leader.rebalance.delay.seconds '; then
+                export STREAMBUS_LEADER_REBALANCE_DELAY_SECONDS="${STREAMBUS_LEADER_REBALANCE_DELAY_SECONDS:-60}"
+              fi
               certified() {
                 node --eval '
                   const pem = fs.readFileSync("/etc/streambus/broker.pem");
@@ -105,10 +131,11 @@ spec:
                 echo "warning: the certificate lacks *.streambus.$POD_NAMESPACE.svc, so clients of other namespaces cannot connect; add it, and restart the pods" >&2
                 set -- "$@" --advertised-listeners "SSL://$HOSTNAME.streambus:9092"
               fi
-              exec streambus start --node-id "$id" "$@" --listeners SSL://0.0.0.0:9092 \
-                --peer-listen 0.0.0.0:9093 --peer-advertise "$HOSTNAME.streambus:9093" --admin-listen 0.0.0.0:9644
+              exec streambus start --node-id "$id" "$@" --listeners "SSL://$any:9092" \
+                --peer-listen "$any:9093" --peer-advertise "$HOSTNAME.streambus:9093" --admin-listen "$any:9644"
           env:
             - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
+            - { name: POD_IP, valueFrom: { fieldRef: { fieldPath: status.podIP } } }
             - { name: JOIN_BROKER, valueFrom: { configMapKeyRef: { name: streambus-membership, key: joinBroker, optional: true } } }
             - { name: NEW_CLUSTER_ID, valueFrom: { configMapKeyRef: { name: streambus-identity, key: clusterId, optional: true } } }
             - { name: STREAMBUS_DATA_DIR, value: /var/lib/streambus }
@@ -129,6 +156,8 @@ spec:
             - { name: admin, containerPort: 9644 }
           livenessProbe:
             httpGet: { path: /health/live, port: admin, scheme: HTTPS }
+            # A hung broker responds neither to preStop nor to SIGTERM, so it does not get the pod's whole grace period.
+            terminationGracePeriodSeconds: 30
             timeoutSeconds: 5
           # Not /health/cluster: it describes the whole cluster, and would take working brokers out of service.
           readinessProbe:
@@ -144,15 +173,18 @@ spec:
                   - --input-type=module
                   - --eval
                   - |
-                    import { readFileSync } from 'node:fs';
                     import { get } from 'node:https';
-                    // The broker is in this pod, so any name in its certificate will do.
-                    const options = { family: 4, ca: readFileSync('/etc/streambus/authority.pem'), checkServerIdentity: () => undefined };
-                    let last;
+                    import { json } from 'node:stream/consumers';
+                    // Like a kubelet's probe, it verifies no certificate: the broker is in this pod, and its CA may be changing.
+                    const options = { family: 4, rejectUnauthorized: false };
+                    let last, body;
                     const passes = (path, statuses) => new Promise((resolve) => {
-                      last = path;
+                      [last, body] = [path, undefined];
                       get(`https://localhost:9644${path}`, { ...options, signal: AbortSignal.timeout(5000) })
-                        .on('response', (response) => resolve(statuses.includes(response.resume().statusCode)))
+                        .on('response', async (response) => {
+                          body = await json(response).catch(() => undefined);
+                          resolve(statuses.includes(response.statusCode));
+                        })
                         .on('error', ({ code }) => resolve(code === 'ECONNREFUSED'));
                     });
                     const mayStop = async () => {
@@ -162,15 +194,16 @@ spec:
                       return (await passes('/health/cluster', [200])) && passes('/health/stop', [200, 401, 404]);
                     };
                     const end = Date.now() + 120 * 1000;
+                    let isSafe = true;
                     while (Date.now() < end) {
-                      if (await mayStop()) process.exit(0);
+                      isSafe = await mayStop();
+                      // Partitions would otherwise move to a new pod that clients cannot resolve yet.
+                      if (isSafe && !body?.delaySeconds) break;
                       await new Promise((next) => setTimeout(next, 1000));
                     }
                     // The pod stops all the same, but Kubernetes shows only a hook that fails.
-                    if (last !== undefined) {
-                      console.error(`timed out waiting for ${last}`);
-                      process.exit(1);
-                    }
+                    if (!isSafe) console.error(`timed out waiting for ${last}`);
+                    process.exit(isSafe ? 0 : 1);
           resources:
             limits:
               memory: 4Gi

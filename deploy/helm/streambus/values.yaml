@@ -25,6 +25,7 @@ resources:
   limits: { memory: 4Gi }
 
 # Broker settings, except those that the chart derives, such as listeners. Put secret ones into extraEnv.
+# leader.rebalance.delay.seconds is 60 unless you set it, if the image has that setting.
 config:
   ssl.client.auth: required
   peer.tls: required
@@ -38,6 +39,12 @@ config:
 tls:
   # The secret with broker.pem and authority.pem, or the one that cert-manager writes. Default: NAME-tls.
   secretName: ""
+  # The CAs that all pods and Prometheus trust, instead of the one in their secret. It can hold an old and a new CA.
+  trustBundle:
+    # Name one of these.
+    configMapName: ""
+    secretName: ""
+    key: ca.crt
   certManager:
     enabled: false
     # The name and kind of an issuer that provides ca.crt.
@@ -108,6 +115,22 @@ disruptionBudget:
 preStopTimeoutSeconds: 120
 # A new pod becomes ready only once the cluster is healthy. Updates and node drains then wait for it without a deadline.
 holdUntilHealthy: false
+
+# Timing fields of the brokers' probes, such as failureThreshold. Each probe has timeoutSeconds: 5.
+probes:
+  # With terminationGracePeriodSeconds: 30, a hung broker is killed after about a minute.
+  liveness: {}
+  readiness: {}
+  # The probe of holdUntilHealthy.
+  startup: {}
+
+# Admits only the release's own pods to the brokers, and these sources, each a "from" entry of a NetworkPolicy.
+networkPolicy:
+  enabled: false
+  # Port 9092.
+  clients: []
+  # Port 9644: metrics and the console.
+  admin: []
 
 # Spreads brokers over zones, and sets broker.rack. It adds a ClusterRole that reads nodes.
 zones:

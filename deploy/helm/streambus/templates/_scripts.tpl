@@ -8,6 +8,13 @@ Peer addresses have no namespace and must never change, because without NEW_CLUS
 {{- $advertised := "" -}}
 set -e
 id="${HOSTNAME##*-}"
+# A node's kernel may lack IPv6, so only a pod with such an address listens on [::], which includes IPv4.
+case "$POD_IP" in *:*) any='[::]' ;; *) any=0.0.0.0 ;; esac
+# A new pod has a new address, which the cluster's DNS and a Java client can each take 30 seconds to notice.
+# Images up to 0.4.0 would refuse this setting.
+if (cd / && env -i PATH="$PATH" streambus config) | grep -q '^leader.rebalance.delay.seconds '; then
+  export STREAMBUS_LEADER_REBALANCE_DELAY_SECONDS="${STREAMBUS_LEADER_REBALANCE_DELAY_SECONDS:-60}"
+fi
 certified() {
   node --eval '
     const pem = fs.readFileSync("/etc/streambus/broker.pem");
@@ -37,7 +44,7 @@ set -- "$@" --broker-rack "$zone"
 {{- end }}
 {{- with .Values.external }}
 {{- if .enabled }}
-{{- $listener = ",EXTERNAL://0.0.0.0:9094" }}
+{{- $listener = ",EXTERNAL://$any:9094" }}
 {{- $advertised = print ",EXTERNAL://$external:" (eq .type "NodePort" | ternary (printf "$((%d + id))" (int .firstNodePort)) "9094") }}
 external="{{ replace "{id}" "${id}" .host }}"
 certified "$external" || echo "warning: the certificate lacks $external, so external clients will reject it" >&2
@@ -51,20 +58,23 @@ else
   echo "warning: the certificate lacks *.{{ $name }}.$POD_NAMESPACE.svc, so clients of other namespaces cannot connect; add it, and restart the pods" >&2
   set -- "$@" --advertised-listeners "SSL://$HOSTNAME.{{ $name }}:9092{{ $advertised }}"
 fi
-exec streambus start --node-id "$id" "$@" --listeners SSL://0.0.0.0:9092{{ $listener }} \
-  --peer-listen 0.0.0.0:9093 --peer-advertise "$HOSTNAME.{{ $name }}:9093" --admin-listen 0.0.0.0:9644
+exec streambus start --node-id "$id" "$@" --listeners "SSL://$any:9092{{ $listener }}" \
+  --peer-listen "$any:9093" --peer-advertise "$HOSTNAME.{{ $name }}:9093" --admin-listen "$any:9644"
 {{- end }}
 
 {{- define "streambus.preStop" -}}
-import { readFileSync } from 'node:fs';
 import { get } from 'node:https';
-// The broker is in this pod, so any name in its certificate will do.
-const options = { family: 4, ca: readFileSync('/etc/streambus/authority.pem'), checkServerIdentity: () => undefined };
-let last;
+import { json } from 'node:stream/consumers';
+// Like a kubelet's probe, it verifies no certificate: the broker is in this pod, and its CA may be changing.
+const options = { family: 4, rejectUnauthorized: false };
+let last, body;
 const passes = (path, statuses) => new Promise((resolve) => {
-  last = path;
+  [last, body] = [path, undefined];
   get(`https://localhost:9644${path}`, { ...options, signal: AbortSignal.timeout(5000) })
-    .on('response', (response) => resolve(statuses.includes(response.resume().statusCode)))
+    .on('response', async (response) => {
+      body = await json(response).catch(() => undefined);
+      resolve(statuses.includes(response.statusCode));
+    })
     .on('error', ({ code }) => resolve(code === 'ECONNREFUSED'));
 });
 const mayStop = async () => {
@@ -74,15 +84,16 @@ const mayStop = async () => {
   return (await passes('/health/cluster', [200])) && passes('/health/stop', [200, 401, 404]);
 };
 const end = Date.now() + {{ int .Values.preStopTimeoutSeconds }} * 1000;
+let isSafe = true;
 while (Date.now() < end) {
-  if (await mayStop()) process.exit(0);
+  isSafe = await mayStop();
+  // Partitions would otherwise move to a new pod that clients cannot resolve yet.
+  if (isSafe && !body?.delaySeconds) break;
   await new Promise((next) => setTimeout(next, 1000));
 }
 // The pod stops all the same, but Kubernetes shows only a hook that fails.
-if (last !== undefined) {
-  console.error(`timed out waiting for ${last}`);
-  process.exit(1);
-}
+if (!isSafe) console.error(`timed out waiting for ${last}`);
+process.exit(isSafe ? 0 : 1);
 {{- end }}
 
 {{/* The downward API has a node's zone only from Kubernetes 1.35 on, and none of its other labels. */}}

@@ -4,6 +4,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}
+  labels: {{- include "streambus.labels" (list $ "admin") | nindent 4 }}
 data:
   client.properties: |
     bootstrap.servers={{ .Release.Name }}:9092
@@ -11,18 +12,19 @@ data:
     ssl.keystore.type=PEM
     ssl.keystore.location=/etc/streambus/client.pem
     ssl.truststore.type=PEM
-    ssl.truststore.location=/etc/streambus/authority.pem
+    ssl.truststore.location={{ include "streambus.truststore" . }}
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ $name }}
+  labels: {{- include "streambus.labels" (list $ "admin") | nindent 4 }}
 spec:
   selector:
     matchLabels: { app: {{ $name }} }
   template:
     metadata:
-      labels: { app: {{ $name }} }
+      labels: {{- include "streambus.labels" (list $ "admin" (dict "app" $name)) | nindent 8 }}
     spec:
       terminationGracePeriodSeconds: 1
       {{- include "streambus.pod" . | nindent 6 }}

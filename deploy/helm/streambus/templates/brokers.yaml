@@ -5,7 +5,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: {{ $name }}
-  labels: { app: {{ $name }} }
+  labels: {{- include "streambus.labels" (list $ "broker" (dict "app" $name)) | nindent 4 }}
 spec:
   maxUnavailable: 1
   selector:
@@ -16,7 +16,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}
-  labels: { app: {{ $name }} }
+  labels: {{- include "streambus.labels" (list $ "broker" (dict "app" $name)) | nindent 4 }}
 spec:
   {{- /* serviceName, podManagementPolicy, selector and volumeClaimTemplates are immutable in running clusters. */}}
   serviceName: {{ $name }}
@@ -28,7 +28,7 @@ spec:
     matchLabels: { app: {{ $name }} }
   template:
     metadata:
-      labels: {{- merge (dict "app" $name) (.Values.podLabels | default dict) | toYaml | nindent 8 }}
+      labels: {{- include "streambus.labels" (list $ "broker" (dict "app" $name) .Values.podLabels) | nindent 8 }}
       {{- with .Values.podAnnotations }}
       annotations: {{ toJson . }}
       {{- end }}
@@ -76,11 +76,12 @@ spec:
             - | {{- include "streambus.start" . | nindent 14 }}
           env:
             - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
+            - { name: POD_IP, valueFrom: { fieldRef: { fieldPath: status.podIP } } }
             - { name: JOIN_BROKER, valueFrom: { configMapKeyRef: { name: {{ $name }}-membership, key: joinBroker, optional: true } } }
             - { name: NEW_CLUSTER_ID, valueFrom: { configMapKeyRef: { name: {{ $name }}-identity, key: clusterId, optional: true } } }
             - { name: STREAMBUS_DATA_DIR, value: /var/lib/streambus }
             - { name: STREAMBUS_SSL_KEYSTORE_LOCATION, value: /etc/streambus/broker.pem }
-            - { name: STREAMBUS_SSL_TRUSTSTORE_LOCATION, value: /etc/streambus/authority.pem }
+            - { name: STREAMBUS_SSL_TRUSTSTORE_LOCATION, value: {{ include "streambus.truststore" . }} }
             - { name: STREAMBUS_ADMIN_TLS, value: "true" }
             {{- with .Values.backup.location }}
             - { name: STREAMBUS_BACKUP_LOCATION, value: {{ quote . }} }
@@ -104,17 +105,16 @@ spec:
           # It practically never gives up, because a restart would not help a broker that is catching up.
           startupProbe:
             httpGet: { path: /health/cluster, port: admin, scheme: HTTPS }
-            timeoutSeconds: 5
-            periodSeconds: 5
-            failureThreshold: 1000000
+            {{- mergeOverwrite (dict "timeoutSeconds" 5 "periodSeconds" 5 "failureThreshold" 1000000) ((.Values.probes).startup | default dict) | toYaml | nindent 12 }}
           {{- end }}
           livenessProbe:
             httpGet: { path: /health/live, port: admin, scheme: HTTPS }
-            timeoutSeconds: 5
+            # A hung broker responds neither to preStop nor to SIGTERM, so it does not get the pod's whole grace period.
+            {{- mergeOverwrite (dict "timeoutSeconds" 5 "terminationGracePeriodSeconds" 30) ((.Values.probes).liveness | default dict) | toYaml | nindent 12 }}
           # Not /health/cluster: it describes the whole cluster, and would take working brokers out of service.
           readinessProbe:
             httpGet: { path: /health/ready, port: admin, scheme: HTTPS }
-            timeoutSeconds: 5
+            {{- mergeOverwrite (dict "timeoutSeconds" 5) ((.Values.probes).readiness | default dict) | toYaml | nindent 12 }}
           lifecycle:
             preStop:
               exec:

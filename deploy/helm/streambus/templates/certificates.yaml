@@ -14,6 +14,7 @@ apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
   name: {{ $name }}
+  labels: {{- include "streambus.labels" (list $ "broker") | nindent 4 }}
 spec:
   secretName: {{ include "streambus.tlsSecret" . }}
   commonName: streambus-broker
@@ -28,6 +29,7 @@ apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
   name: {{ $name }}-admin
+  labels: {{- include "streambus.labels" (list $ "admin") | nindent 4 }}
 spec:
   secretName: {{ include "streambus.adminSecret" . }}
   commonName: admin

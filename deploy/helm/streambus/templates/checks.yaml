@@ -28,6 +28,9 @@
 {{- if and .Values.tls.certManager.enabled (not .Values.tls.certManager.issuerRef.name) }}
   {{- fail "tls.certManager.enabled needs tls.certManager.issuerRef.name" }}
 {{- end }}
+{{- if and (.Values.tls.trustBundle).configMapName (.Values.tls.trustBundle).secretName }}
+  {{- fail "tls.trustBundle takes either configMapName or secretName" }}
+{{- end }}
 
 {{- with .Values.external }}
   {{- if and .enabled (not .host) }}

@@ -13,7 +13,7 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   name: {{ $claim }}
-  labels: { app: {{ $name }} }
+  labels: {{- include "streambus.labels" (list $ "broker" (dict "app" $name)) | nindent 4 }}
   annotations:
     helm.sh/resource-policy: keep
     argocd.argoproj.io/sync-options: Prune=false,Delete=false
@@ -27,7 +27,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}-job
-  labels: { app: {{ $name }} }
+  labels: {{- include "streambus.labels" (list $ "broker" (dict "app" $name)) | nindent 4 }}
   annotations: { helm.sh/hook: {{ quote $hook }} }
 data:
   isRollback: {{ quote $isRollback }}
@@ -39,13 +39,13 @@ kind: Job
 metadata:
   # A job is immutable, so each attempt has its own name.
   name: {{ $name }}-{{ $job.command }}-{{ .Release.Revision }}
-  labels: { app: {{ $name }}-job }
+  labels: {{- include "streambus.labels" (list $ "job" (dict "app" (print $name "-job"))) | nindent 4 }}
 spec:
   # After a failure, the operator has to read the log.
   backoffLimit: 0
   template:
     metadata:
-      labels: { app: {{ $name }}-job }
+      labels: {{- include "streambus.labels" (list $ "job" (dict "app" (print $name "-job"))) | nindent 8 }}
     spec:
       restartPolicy: Never
       {{- include "streambus.pod" . | nindent 6 }}

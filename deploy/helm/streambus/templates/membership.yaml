@@ -13,7 +13,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}-membership
-  labels: { app: {{ $name }} }
+  labels: {{- include "streambus.labels" (list $ "broker" (dict "app" $name)) | nindent 4 }}
   annotations: { helm.sh/resource-policy: keep }
 data:
   # Not in the pod template: it is changed while a broker is down, when a rolling update would stop a second one.
@@ -30,11 +30,15 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}-identity
-  labels: { app: {{ $name }} }
+  labels: {{- include "streambus.labels" (list $ "broker" (dict "app" $name)) | nindent 4 }}
   annotations: { helm.sh/hook: pre-install }
 data:
   {{- /* Not random: a cluster that is installed again on empty volumes must notice its predecessor's backup. */}}
   {{- $site := lookup "v1" "ConfigMap" $namespace "kube-root-ca.crt" | dig "data" "ca.crt" "" }}
+  {{- /* With --create-namespace, the namespace does not exist yet. All namespaces get the same certificate. */}}
+  {{- if not (or $site (hasKey .Values.config "cluster.id")) }}
+    {{- $site = lookup "v1" "ConfigMap" "default" "kube-root-ca.crt" | dig "data" "ca.crt" "" }}
+  {{- end }}
   clusterId: {{ list $site $namespace $name | toJson | sha256sum | trunc 22 | quote }}
 {{- else if $earlier }}
   {{- fail (printf "keep joinBroker: %s in your values, or brokers with empty volumes could found a second cluster" $earlier) }}

@@ -6,7 +6,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: {{ $name }}
-  labels: {{ toJson ($monitoring.labels | default dict) }}
+  labels: {{- include "streambus.labels" (list $ "broker" $monitoring.labels) | nindent 4 }}
 spec:
   selector:
     matchLabels: { app: {{ $name }} }
@@ -27,7 +27,11 @@ spec:
         username: { name: {{ $secret }}, key: username }
         password: { name: {{ $secret }}, key: password }
       tlsConfig:
+        {{- with include "streambus.trustBundle" . }}
+        ca: {{ . }}
+        {{- else }}
         ca: { secret: { name: {{ include "streambus.tlsSecret" . }}, key: {{ ternary "ca.crt" "authority.pem" .Values.tls.certManager.enabled }} } }
+        {{- end }}
         serverName: {{ $name }}
 {{- end }}
 {{- with $monitoring.rules }}
@@ -36,7 +40,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ $name }}
-  labels: {{ toJson ($monitoring.labels | default dict) }}
+  labels: {{- include "streambus.labels" (list $ "broker" $monitoring.labels) | nindent 4 }}
 spec:
   groups: {{- (fromYaml .).groups | required "monitoring.rules must be the contents of a rules file: use --set-file" | toYaml | nindent 4 }}
 {{- end }}
@@ -46,7 +50,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}-dashboard
-  labels: { grafana_dashboard: "1" }
+  labels: {{- include "streambus.labels" (list $ "broker" (dict "grafana_dashboard" "1")) | nindent 4 }}
 data:
   streambus.json: {{ mustFromJson . | toJson | quote }}
 {{- end }}

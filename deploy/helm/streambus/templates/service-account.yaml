@@ -4,6 +4,7 @@ apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: {{ $account }}
+  labels: {{- include "streambus.labels" (list $ "broker") | nindent 4 }}
   annotations: {{ toJson (.Values.serviceAccount.annotations | default dict) }}
 {{- end }}
 {{- if .Values.zones.enabled }}
@@ -13,6 +14,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: {{ $role }}
+  labels: {{- include "streambus.labels" (list $ "broker") | nindent 4 }}
 rules:
   - { apiGroups: [""], resources: [nodes], verbs: [get] }
 ---
@@ -20,6 +22,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
   name: {{ $role }}
+  labels: {{- include "streambus.labels" (list $ "broker") | nindent 4 }}
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $role }} }
 subjects:
   - { kind: ServiceAccount, name: {{ quote $account }}, namespace: {{ quote .Release.Namespace }} }

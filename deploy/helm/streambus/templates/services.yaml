@@ -3,7 +3,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}
-  labels: { app: {{ $name }} }
+  labels: {{- include "streambus.labels" (list $ "broker" (dict "app" $name)) | nindent 4 }}
 spec:
   # Clients and brokers connect to individual brokers by name.
   clusterIP: None
@@ -22,7 +22,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}-{{ $id }}-external
-  labels: { app: {{ $name }} }
+  labels: {{- include "streambus.labels" (list $ "broker" (dict "app" $name)) | nindent 4 }}
   {{- with $external.annotations }}
   annotations: {{ toJson . | replace "{id}" (toString $id) }}
   {{- end }}

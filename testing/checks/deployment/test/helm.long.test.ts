@@ -14,7 +14,7 @@ import {
   render,
   valuesWith,
 } from '../src/kubernetes/chart.ts';
-import { commandOf, oneOf } from '../src/kubernetes/objects.ts';
+import { allOf, commandOf, oneOf } from '../src/kubernetes/objects.ts';
 import { outputOf } from '../src/kubernetes/output-of.ts';
 import { LocalContainers } from '../src/local-containers.ts';
 import { parseDocuments, repositoryPath } from '../src/repository-files.ts';
@@ -54,6 +54,10 @@ describe.skipIf(!hasProgram('helm'))('the chart (needs helm)', () => {
     [{ external: { enabled: true, host: 'kafka.example' } }, 'must contain {id}'],
     [{ external: { type: 'NodePort', sourceRanges: ['192.0.2.0/24'] } }, 'cannot restrict'],
     [{ monitoring: { rules: 'rules.yml' } }, 'use --set-file'],
+    [{ tls: { trustBundle: { configMapName: 'one', secretName: 'other' } } }, 'either configMapName or secretName'],
+    [{ probes: { liveness: { periodSecond: 5 } } }, 'periodSecond'],
+    [{ probes: { readiness: { terminationGracePeriodSeconds: 5 } } }, 'terminationGracePeriodSeconds'],
+    [{ networkPolicy: { enabled: true, clients: [{}] } }, 'clients'],
     [{ joinBroker: 3 }, 'below replicas'],
     [{ joinBroker: 0, job: { command: 'recover' } }, 'needs stopped'],
     [{ stopped: true, job: { command: 'recover' } }, 'and joinBroker'],
@@ -152,6 +156,76 @@ describe.skipIf(!hasProgram('helm'))('the chart (needs helm)', () => {
     const [{ env, volumeMounts }] = oneOf(await render(valuesWith('restore')), kind).spec.template.spec.containers;
     expect(env).toContainEqual({ name: 'NODE_EXTRA_CA_CERTS', value: '/etc/streambus/authority.pem' });
     expect(volumeMounts.map(({ mountPath }) => mountPath)).toContain('/etc/streambus');
+  });
+
+  it.each([
+    [{ configMapName: 'cas' }, 'configMap', { name: 'cas' }, 'ca.crt'],
+    [{ secretName: 'cas', key: 'all.pem' }, 'secret', { secretName: 'cas' }, 'all.pem'],
+  ])('lets all pods and Prometheus trust only the bundle %j', async (trustBundle, source, reference, key) => {
+    const objects = await render({ ...valuesWith('restore'), tls: { trustBundle }, monitoring: { enabled: true } });
+    for (const kind of ['StatefulSet', 'Job', 'Deployment'] as const) {
+      const { volumes, containers } = oneOf(objects, kind).spec.template.spec;
+      const items = [{ key, path: 'authority.pem' }];
+      expect(volumes).toContainEqual({ name: 'trust-bundle', [source]: { ...reference, items } });
+      expect(containers[0].volumeMounts.map(({ mountPath }) => mountPath)).toContain('/etc/streambus-trust');
+    }
+    expect(JSON.stringify(objects)).not.toContain('/etc/streambus/authority.pem');
+    const ca = { [source]: { name: 'cas', key } };
+    expect(oneOf(objects, 'PodMonitor')).toHaveProperty('spec.podMetricsEndpoints.0.tlsConfig.ca', ca);
+  });
+
+  it.each([
+    ['a current image', 'leader.rebalance.delay.seconds  0  default', '', '60'],
+    ['a value in config', 'leader.rebalance.delay.seconds  0  default', '0', '0'],
+    ['an image without that setting', 'log.level  info  default', '', 'none'],
+  ])('passes the delay of a new pod for %s', async (_, settings, own, expected) => {
+    await using temporary = await makeTemporaryDirectory();
+    const name = 'STREAMBUS_LEADER_REBALANCE_DELAY_SECONDS';
+    const image = `#!/bin/sh\nif [ "$1" = config ]; then echo ${settings}; else printenv ${name} || echo none; fi`;
+    await writeFile(join(temporary.path, 'streambus'), image, { mode: 0o755 });
+    const paths = ['/etc/streambus', '/var/lib/streambus'].map((path) => [path, temporary.path] as const);
+    const [, ...parameters] = commandOf((await podOf({})).containers[0]).map((text) => translate(text, paths));
+    const PATH = `${temporary.path}:${process.env['PATH']}`;
+    const environment = { PATH, HOSTNAME: 'streambus-0', ...(own && { [name]: own }) };
+    expect(await outputOf('sh', parameters, { environment })).toBe(`${expected}\n`);
+  });
+
+  it('gives a hung broker a short grace period, and configures the probes', async () => {
+    expect((await podOf({})).containers[0].livenessProbe).toHaveProperty('terminationGracePeriodSeconds', 30);
+    expect((await podOf(valuesWith('liveness'))).containers[0]).toMatchObject({
+      livenessProbe: { timeoutSeconds: 5, failureThreshold: 6, terminationGracePeriodSeconds: 10 },
+      readinessProbe: { timeoutSeconds: 5, periodSeconds: 5 },
+    });
+    const held = await podOf({ holdUntilHealthy: true, probes: { startup: { failureThreshold: 9 } } });
+    expect(held.containers[0]).toMatchObject({ startupProbe: { periodSeconds: 5, failureThreshold: 9 } });
+  });
+
+  it('has a NetworkPolicy only on request, which admits only the listed sources', async () => {
+    expect(allOf(await render({}), 'NetworkPolicy')).toEqual([]);
+    const rulesOf = async (values: object) => oneOf(await render(values), 'NetworkPolicy').spec.ingress;
+    const pods = (app: string) => [{ podSelector: { matchLabels: { app } } }];
+    const namespace = (name: string) => [
+      { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } } },
+    ];
+    const own = [
+      { from: pods('streambus') },
+      { from: pods('streambus-admin'), ports: [{ port: 9092 }, { port: 9644 }] },
+    ];
+    expect(await rulesOf({ networkPolicy: { enabled: true, clients: null } })).toEqual(own);
+    expect(await rulesOf({ ...valuesWith('networkPolicy'), ...valuesWith('NodePort') })).toEqual([
+      ...own,
+      { from: namespace('shop'), ports: [{ port: 9092 }] },
+      { from: namespace('observability'), ports: [{ port: 9644 }] },
+      { ports: [{ port: 9094 }] },
+    ]);
+  });
+
+  it("labels every object, and lets the user's labels win", async () => {
+    const objects = await render(Object.assign({}, ...documentedValues), 'bus');
+    for (const object of objects.filter(Boolean))
+      expect(object).toMatchObject({ metadata: { labels: { 'app.kubernetes.io/instance': 'bus' } } });
+    const podLabels = { 'app.kubernetes.io/name': 'kafka' };
+    expect(oneOf(await render({ podLabels }), 'StatefulSet').spec.template.metadata?.labels).toMatchObject(podLabels);
   });
 
   it('sets the resources of the admin pod', async () => {
@@ -392,14 +466,49 @@ describe.skipIf(!tools.every(hasProgram))(`an API server (needs ${tools.join(', 
     expect(await one.kubectl(read)).not.toBe(id);
   });
 
+  it('derives the same cluster id whether or not the namespace exists', async () => {
+    const install = 'install streambus deploy/helm/streambus --namespace created --create-namespace';
+    const read = 'get configmap/streambus-identity --namespace created --output jsonpath={.data.clusterId}';
+    await server.helm(install);
+    const id = await server.kubectl(read);
+    await server.helm('uninstall streambus --namespace created');
+    await server.kubectl(`create configmap kube-root-ca.crt --namespace created --from-file ca.crt=${server.caFile}`);
+    await server.helm(install);
+    expect(await server.kubectl(read)).toBe(id);
+  });
+
+  it('upgrades a release of 0.4.0 with --reuse-values, and keeps its cluster id', async () => {
+    await using temporary = await makeTemporaryDirectory();
+    const archive = join(temporary.path, 'chart.tgz');
+    const earlier = ['archive', '--prefix=streambus/', `--output=${archive}`, '9bc1b9cc5:deploy/helm/streambus'];
+    await outputOf('git', earlier, { cwd: repositoryPath('') });
+    const { kubectl, helm } = await newNamespace();
+    const read = 'get configmap/streambus-identity --output jsonpath={.data.clusterId}';
+    await helm(`install streambus ${archive} --set monitoring.enabled=true`);
+    const id = await kubectl(read);
+    const upgrade = 'upgrade streambus deploy/helm/streambus --reuse-values';
+    const stored = async () => JSON.parse(await kubectl('get statefulset/streambus --output json')).spec.template.spec;
+    await helm(upgrade);
+    expect(await stored()).toMatchObject(await podOf({}));
+    await helm(`${upgrade} --set tls.trustBundle.configMapName=cas,networkPolicy.enabled=true`);
+    expect(await stored()).toMatchObject(await podOf({ tls: { trustBundle: { configMapName: 'cas' } } }));
+    await helm('rollback streambus 1');
+    expect(await kubectl(read)).toBe(id);
+  });
+
   it('warns of values that are probably mistakes', async () => {
     const { apply } = await newNamespace();
     const output = await apply({
       resources: { requests: { memory: '256Mi' }, limits: { memory: '256Mi' } },
       config: { 'super.users': 'User:CN=administrator' },
       backup: { secretName: 'bucket' },
+      tls: { certManager: { enabled: true, issuerRef: { name: 'ca' } } },
+      monitoring: { enabled: true },
+      networkPolicy: { enabled: true },
     });
-    expect(output).toMatch(/below 1Gi.*lacks User:CN=admin.*has no backup/s);
+    expect(output).toMatch(
+      /below 1Gi.*lacks User:CN=admin.*has no backup.*without tls.trustBundle.*Prometheus cannot reach/s,
+    );
   });
 
   it('tells the init container its zone, with the permissions that the chart grants', async () => {

@@ -16,11 +16,13 @@ it('the manifest keeps the immutable fields, peers, service account and settings
     const settings = broker.env?.filter(({ value }) => value !== undefined);
     return {
       fields,
-      service: oneOf(objects, 'Service'),
+      service: oneOf(objects, 'Service', 'streambus').spec,
       account: template.spec.serviceAccountName,
       volumes: template.spec.volumes,
       peers: commandOf(broker)
         .join(' ')
+        // With an IPv4 address.
+        .replaceAll('"$any:9093"', '0.0.0.0:9093')
         .match(/--peer\S+ \S+/g),
       settings: settings?.map(({ name, value }) => `${name}=${value}`).sort(),
     };

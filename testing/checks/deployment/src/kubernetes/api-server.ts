@@ -73,6 +73,9 @@ export async function startApiServer(): Promise<ApiServer> {
       input: typeof input === 'string' ? input : JSON.stringify(input),
     });
   await vi.waitFor(() => run('kubectl', 'get --raw /readyz'), { timeout: 120_000, interval: 1000 });
+  // A controller would publish it in every namespace, shortly after that was created.
+  await run('kubectl', 'wait --for create namespace/default');
+  await run('kubectl', `create configmap kube-root-ca.crt --namespace default --from-file ca.crt=${caFile}`);
   const running = stack.move();
   return {
     address,

@@ -26,10 +26,13 @@ export interface Container {
   readonly lifecycle?: { readonly preStop: { readonly exec: { readonly command: readonly string[] } } };
 }
 
+/** Selects and renames the keys of a secret or ConfigMap. */
+type Items = readonly { readonly key: string; readonly path: string }[];
+
 export interface Volume {
   readonly name: string;
-  readonly secret?: { readonly secretName: string };
-  readonly configMap?: { readonly name: string };
+  readonly secret?: { readonly secretName: string; readonly items?: Items };
+  readonly configMap?: { readonly name: string; readonly items?: Items };
   readonly persistentVolumeClaim?: { readonly claimName: string };
 }
 
@@ -47,7 +50,7 @@ export interface PodTemplate {
 
 interface Named {
   readonly kind: string;
-  readonly metadata: { readonly name: string; readonly annotations?: Strings };
+  readonly metadata: { readonly name: string; readonly labels?: Strings; readonly annotations?: Strings };
 }
 
 interface Kinds {
@@ -55,8 +58,10 @@ interface Kinds {
   readonly ConfigMap: { readonly data: Strings };
   readonly Deployment: { readonly spec: { readonly template: PodTemplate } };
   readonly Job: { readonly spec: { readonly template: PodTemplate } };
+  readonly NetworkPolicy: { readonly spec: { readonly ingress: readonly object[] } };
   readonly PersistentVolumeClaim: object;
   readonly Pod: PodTemplate;
+  readonly PodMonitor: object;
   readonly Service: { readonly spec: { readonly selector: Strings; readonly publishNotReadyAddresses?: boolean } };
   readonly StatefulSet: {
     readonly spec: {
