@@ -1,13 +1,13 @@
 import { once } from 'node:events';
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
 import { join } from 'node:path';
 import { hasProgram, makeTemporaryDirectory } from '@streambus-testing/harness';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { documentsOf, LocalContainers } from '../src/index.ts';
 import { commandWith, earlierManifest, render, valuesWith } from '../src/kubernetes/chart.ts';
-import { LocalKubernetes, type Pod } from '../src/kubernetes/local-kubernetes.ts';
-import { oneOf } from '../src/kubernetes/objects.ts';
+import { type ClusterOptions, LocalKubernetes, type Pod } from '../src/kubernetes/local-kubernetes.ts';
+import { oneOf, type Strings } from '../src/kubernetes/objects.ts';
 import { canRunPods } from '../src/kubernetes/pod-network.ts';
 
 const manifest = documentsOf('deploy/kubernetes/streambus.yaml');
@@ -17,21 +17,35 @@ const linesOf = (text: string) => text.trim().split('\n');
 const createOrders = `streambus topics create orders --partitions 3
   streambus acls add CN=billing --allow read,write --topic orders`;
 
-async function setUp() {
+/** For the tests that replace many pods, and are not about DNS. */
+const shortCaches = { dnsCacheMs: 2000, variables: [{ name: 'STREAMBUS_LEADER_REBALANCE_DELAY_SECONDS', value: '3' }] };
+
+async function setUp(options: Partial<ClusterOptions> = {}) {
   const stack = new AsyncDisposableStack();
   onTestFinished(() => stack.disposeAsync());
   const { path } = stack.use(await makeTemporaryDirectory());
-  const cluster = stack.use(new LocalKubernetes(path));
+  const cluster = stack.use(new LocalKubernetes(path, { family: 4, ...shortCaches, ...options }));
   const laptop = await LocalContainers.create(path, []);
   const sent: string[] = [];
 
+  /** Runs a `streambus certs` command in a directory. @returns a function that reads the files of a broker or client */
+  async function issue(line: string, directory = '.') {
+    const command = ['sh', '-c', `mkdir -p ${directory} && cd ${directory} && ${line}`];
+    const { code, output } = await laptop.start({ host: 'laptop', command, mounts: {} }).ended;
+    expect(code, output).toBe(0);
+    return async (owner: string): Promise<Strings> => {
+      const from = join(path, directory, 'streambus-certs', owner);
+      const files = (await readdir(from)).map(async (name) => [name, await readFile(join(from, name), 'utf8')]);
+      return Object.fromEntries(await Promise.all(files));
+    };
+  }
+
   /** Runs a `streambus certs` command, and updates the secrets. */
   async function certify(line: string): Promise<void> {
-    const { code, output } = await laptop.start({ host: 'laptop', command: ['sh', '-c', line], mounts: {} }).ended;
-    expect(code, output).toBe(0);
+    const filesOf = await issue(line);
     const secrets = { 'streambus-tls': 'broker-0', 'streambus-admin': 'admin', 'billing-tls': 'billing' };
-    for (const [name, from] of Object.entries(secrets))
-      await cluster.setSecret(name, join(path, 'streambus-certs', from));
+    for (const [name, owner] of Object.entries(secrets)) cluster.setSecret(name, await filesOf(owner));
+    for (const pod of cluster.pods.values()) await pod.syncVolumes();
   }
 
   /** The pod of admin.yaml, or with another secret that of an application. */
@@ -91,6 +105,7 @@ async function setUp() {
     await cluster.apply([...objects, identity]);
     await cluster.reconcile();
     const admin = await cluster.createPod('admin', oneOf(objects, 'Deployment').spec.template);
+    await eventually(() => admin.exec('getent hosts streambus'));
     await admin.exec(createOrders);
     expect(await admin.exec('streambus cluster status --json')).toContain('"own-id"');
     const shop = await client('shop', 'streambus.brokers.svc:9092');
@@ -102,7 +117,7 @@ async function setUp() {
     };
   }
 
-  return { cluster, certify, client, produce, expectAllRecords, roll, install };
+  return { cluster, issue, certify, client, produce, expectAllRecords, roll, install };
 }
 
 const timeout = 600_000;
@@ -157,6 +172,76 @@ describe.skipIf(!canRunPods() || !hasProgram('helm'))('the chart (needs root, ip
     await admin.exec('streambus cluster remove 3 --move');
     await cluster.lose(3);
     await expectAllRecords(shop);
+  });
+
+  it('lets a replaced pod lead only when its name resolves, also if the next pod stops at once', async () => {
+    const { cluster, produce, expectAllRecords, install } = await setUp({ dnsCacheMs: 30_000, variables: [] });
+    const { shop } = await install({});
+    // Pod 1 dials both others, so it joins although they cannot resolve it.
+    for (const untilItLeads of [() => cluster.logged(/moved leaderships back/), () => cluster.stop(0)]) {
+      await cluster.stop(1);
+      await cluster.reconcile();
+      await untilItLeads();
+      const [resolved] = (await shop.exec('getent hosts streambus-1.streambus.brokers.svc')).split(' ');
+      expect(resolved).toBe(cluster.pods.get('streambus-1')?.ip);
+      await produce(shop);
+    }
+    await expectAllRecords(shop);
+  });
+
+  it('serves clients of the old CA after cert-manager has renewed it, until it leaves the trust bundle', async () => {
+    const { cluster, issue, client, produce, expectAllRecords } = await setUp();
+    const [before, after] = [
+      await issue(commandWith('certs create')),
+      await issue(commandWith('certs create'), 'next'),
+    ];
+    const [oldCa, newCa] = [(await before('admin'))['authority.pem'], (await after('admin'))['authority.pem']];
+    /** cert-manager writes only the CA that has issued the certificate. */
+    const managed = ({ 'broker.pem': broker, 'client.pem': own = broker, 'authority.pem': ca }: Strings) => ({
+      'tls-combined.pem': `${own}`,
+      'ca.crt': `${ca}`,
+    });
+    const objects = await render(valuesWith('certManager'));
+    const trust = (text: string) =>
+      cluster.apply([
+        ...objects,
+        { kind: 'ConfigMap', metadata: { name: 'streambus-trust' }, data: { 'ca.crt': text } },
+      ]);
+    await trust(`${oldCa}${newCa}`);
+    cluster.setSecret('streambus-tls', managed(await before('broker-0')));
+    cluster.setSecret('streambus-admin', managed(await before('admin')));
+    cluster.setSecret('billing-tls', { ...(await before('billing')), 'authority.pem': `${oldCa}${newCa}` });
+    await cluster.reconcile();
+    const admin = await cluster.createPod('admin', oneOf(objects, 'Deployment').spec.template);
+    await admin.exec(createOrders);
+    const shop = await client('shop', 'streambus.brokers.svc:9092');
+    await shop.exec(`echo '${newCa}' > /tmp/new-ca`);
+
+    cluster.setSecret('streambus-tls', managed(await after('broker-0')));
+    for (const name of ['streambus-0', 'streambus-1', 'streambus-2']) {
+      await cluster.pods.get(name)?.syncVolumes();
+      const url = `https://${name}.streambus.brokers.svc:9644/health/live`;
+      await eventually(() => shop.exec(`curl --silent --show-error --cacert /tmp/new-ca ${url}`));
+      await produce(shop);
+    }
+    await eventually(() => admin.exec('streambus cluster status --check'));
+    await cluster.stop(0);
+    await cluster.reconcile();
+    await expectAllRecords(shop);
+
+    await trust(`${newCa}`);
+    cluster.setSecret('streambus-admin', managed(await after('admin')));
+    for (const pod of cluster.pods.values()) await pod.syncVolumes();
+    await eventually(() => expect(shop.exec('streambus topics list')).rejects.toThrow('closed the connection'));
+    await eventually(() => admin.exec('streambus cluster status --check'));
+  });
+
+  it('serves clients through a rolling restart in pods that have only IPv6', async () => {
+    const { expectAllRecords, roll, install } = await setUp({ family: 6 });
+    const { shop } = await install(valuesWith('broker-{id}'));
+    await roll(shop);
+    await expectAllRecords(shop);
+    await eventually(() => shop.exec(`bash -c ': < /dev/tcp/broker-0.kafka.example/9094'`));
   });
 
   it('restores a backup after the loss of all volumes', async () => {
@@ -230,11 +315,13 @@ it('a pod waits until the cluster is healthy before it stops, unless its broker 
   const pem = await readFile(join(directory, 'broker.pem'));
   const responses: (number | 'reset')[] = [503, 'reset', 200];
   const stopResponses: number[] = [];
+  let delaySeconds = 0;
   let readiness = 200;
   const server = createServer({ key: pem, cert: pem }, ({ url }, response) => {
     if (url === '/health/ready') return void response.writeHead(readiness).end();
     const status = url === '/health/cluster' ? (responses.shift() ?? 500) : (stopResponses.shift() ?? 404);
     if (status === 'reset') response.destroy();
+    else if (url === '/health/stop' && delaySeconds > 0) response.end(JSON.stringify({ delaySeconds: delaySeconds-- }));
     else response.writeHead(status).end();
   });
   const [, port] = containers.addressOf('streambus-0:9644').split(':');
@@ -254,7 +341,15 @@ it('a pod waits until the cluster is healthy before it stops, unless its broker 
   stopResponses.push(503, 200);
   expect(await containers.start({ ...pod, command: hook }).ended).toEqual({ code: 0, output: '' });
   expect(stopResponses).toEqual([]);
+  // It waits for the delay of a new pod, but only until the deadline, and that is not a failure.
+  delaySeconds = 2;
+  stopResponses.push(200, 200, 200);
+  expect(await containers.start({ ...pod, command: hook }).ended).toEqual({ code: 0, output: '' });
+  expect(stopResponses).toEqual([]);
   const expired = hook.map((word) => word.replace('120 * 1000', '1000'));
+  delaySeconds = 60;
+  expect(await containers.start({ ...pod, command: expired }).ended).toEqual({ code: 0, output: '' });
+  delaySeconds = 0;
   expect(await containers.start({ ...pod, command: expired }).ended).toEqual({
     code: 1,
     output: expect.stringContaining('timed out waiting for /health/stop'),

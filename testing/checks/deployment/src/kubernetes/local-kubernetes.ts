@@ -1,9 +1,10 @@
-import { chmod, chown, cp, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
+import { chmod, chown, mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
+import { isIPv6 } from 'node:net';
 import { join } from 'node:path';
 import { vi } from 'vitest';
 import type { Started } from '../watch-process.ts';
-import { allOf, commandOf, oneOf, type PodTemplate, type Variable, type Volume } from './objects.ts';
-import { PodNetwork } from './pod-network.ts';
+import { allOf, commandOf, oneOf, type PodTemplate, type Strings, type Variable, type Volume } from './objects.ts';
+import { type NetworkOptions, PodNetwork } from './pod-network.ts';
 
 const fsGroup = 1000;
 
@@ -14,6 +15,13 @@ export interface Pod extends AsyncDisposable {
   start(command?: readonly string[]): Started;
   /** Runs a shell command, and returns its output. @throws Error if it fails */
   exec(line: string): Promise<string>;
+  /** Updates its secrets and ConfigMaps, which each kubelet does at its own time. */
+  syncVolumes(): Promise<void>;
+}
+
+export interface ClusterOptions extends NetworkOptions {
+  /** Further environment variables of the brokers. */
+  readonly variables: readonly Variable[];
 }
 
 /**
@@ -25,11 +33,14 @@ export class LocalKubernetes implements AsyncDisposable {
   readonly #network: PodNetwork;
   readonly #pods = new Map<string, Pod>();
   readonly #brokers = new Map<number, { readonly pod: Pod; readonly process: Started }>();
+  readonly #secrets = new Map<string, Strings>();
+  readonly #variables: readonly Variable[];
   #objects: readonly unknown[] = [];
 
-  constructor(directory: string) {
+  constructor(directory: string, options: ClusterOptions) {
     this.#directory = directory;
-    this.#network = new PodNetwork(directory);
+    this.#network = new PodNetwork(directory, options);
+    this.#variables = options.variables;
   }
 
   /** Replaces the objects. Running pods keep their templates. */
@@ -38,11 +49,18 @@ export class LocalKubernetes implements AsyncDisposable {
     for (const { metadata } of allOf(objects, 'PersistentVolumeClaim')) await this.createClaim(metadata.name);
   }
 
-  async setSecret(name: string, from: string): Promise<void> {
-    const path = join(this.#directory, 'secrets', name);
-    await cp(from, path, { recursive: true });
-    await chmod(path, 0o755);
-    for (const file of await readdir(path)) await share(join(path, file), 0o440);
+  /** Running pods keep their files until {@link Pod.syncVolumes}. */
+  setSecret(name: string, files: Strings): void {
+    this.#secrets.set(name, files);
+  }
+
+  get pods(): ReadonlyMap<string, Pod> {
+    return this.#pods;
+  }
+
+  /** Resolves when one of the running brokers has logged such a line. */
+  logged(pattern: RegExp): Promise<string> {
+    return Promise.any([...this.#brokers.values()].map(({ process }) => process.line(pattern)));
   }
 
   /** Creates a volume like an empty ext4 file system, unless it exists. */
@@ -91,9 +109,11 @@ export class LocalKubernetes implements AsyncDisposable {
       await this.createClaim(claimName);
       volumes.push({ name: claim.metadata.name, persistentVolumeClaim: { claimName } });
     }
+    const [broker] = spec.template.spec.containers;
+    const containers = [{ ...broker, env: [...(broker.env ?? []), ...this.#variables] }] as const;
     const pod = await this.createPod(name, {
       metadata: { labels: { ...spec.template.metadata?.labels, 'statefulset.kubernetes.io/pod-name': name } },
-      spec: { ...spec.template.spec, subdomain: spec.serviceName, volumes },
+      spec: { ...spec.template.spec, subdomain: spec.serviceName, containers, volumes },
     });
     const process = pod.start();
     this.#brokers.set(id, { pod, process });
@@ -101,7 +121,7 @@ export class LocalKubernetes implements AsyncDisposable {
     const [{ livenessProbe, readinessProbe, ports }] = pod.template.spec.containers;
     for (const probe of [livenessProbe?.httpGet, readinessProbe?.httpGet]) {
       const port = ports?.find((each) => each.name === probe?.port)?.containerPort;
-      const url = `${probe?.scheme}://${pod.ip}:${port}${probe?.path}`;
+      const url = `${probe?.scheme}://${isIPv6(pod.ip) ? `[${pod.ip}]` : pod.ip}:${port}${probe?.path}`;
       await vi.waitFor(() => this.#network.probe(url), { timeout: 60_000, interval: 500 });
     }
   }
@@ -115,17 +135,19 @@ export class LocalKubernetes implements AsyncDisposable {
   async createPod(name: string, template: PodTemplate, namespace: string | null = 'brokers'): Promise<Pod> {
     const { containers, volumes, securityContext } = template.spec;
     const [container] = containers;
-    const mounts = container.volumeMounts.map(async ({ name: wanted, mountPath, readOnly = false }) => {
-      const volume = volumes.find((each) => each.name === wanted);
-      if (volume === undefined) throw new Error(`pod ${name} has no volume ${wanted}`);
-      return { from: await this.#provide(volume), to: mountPath, readOnly };
-    });
+    const mounts = await Promise.all(
+      container.volumeMounts.map(async ({ name: wanted, mountPath, readOnly = false }) => {
+        const volume = volumes.find((each) => each.name === wanted);
+        if (volume === undefined) throw new Error(`pod ${name} has no volume ${wanted}`);
+        return { from: await this.#provide(volume), to: mountPath, readOnly, volume };
+      }),
+    );
     const sandbox = await this.#network.addSandbox({
       search: namespace === null ? 'example' : `${namespace}.svc.cluster.local svc.cluster.local cluster.local`,
       user: `${securityContext.runAsUser}:${securityContext.runAsGroup}`,
-      mounts: await Promise.all(mounts),
+      mounts,
     });
-    const variables = (container.env ?? []).map((each) => [each.name, this.#resolve(each)] as const);
+    const variables = (container.env ?? []).map((each) => [each.name, this.#resolve(each, sandbox.ip)] as const);
     const environment = {
       HOSTNAME: name,
       HOME: '/home/node',
@@ -137,6 +159,9 @@ export class LocalKubernetes implements AsyncDisposable {
       template,
       start: (command = commandOf(container)) => sandbox.start(command, environment),
       exec: (line) => successOf(pod.start(['sh', '-ec', line])),
+      syncVolumes: async () => {
+        for (const { volume, from } of mounts) await this.#project(volume, from);
+      },
       [Symbol.asyncDispose]: async () => {
         await sandbox[Symbol.asyncDispose]();
         this.#pods.delete(name);
@@ -148,7 +173,8 @@ export class LocalKubernetes implements AsyncDisposable {
     return pod;
   }
 
-  #resolve({ name, value, valueFrom: { fieldRef, configMapKeyRef: ref } = {} }: Variable): string {
+  #resolve({ name, value, valueFrom: { fieldRef, configMapKeyRef: ref } = {} }: Variable, ip: string): string {
+    if (fieldRef?.fieldPath === 'status.podIP') return ip;
     if (fieldRef?.fieldPath === 'metadata.namespace') return 'brokers';
     if (ref?.optional && allOf(this.#objects, 'ConfigMap').every(({ metadata }) => metadata.name !== ref.name))
       return '';
@@ -157,14 +183,32 @@ export class LocalKubernetes implements AsyncDisposable {
     return found;
   }
 
-  async #provide({ secret, configMap, persistentVolumeClaim: claim }: Volume): Promise<string> {
-    if (secret !== undefined) return join(this.#directory, 'secrets', secret.secretName);
+  async #provide(volume: Volume): Promise<string> {
+    const { persistentVolumeClaim: claim } = volume;
     if (claim !== undefined) return join(this.#directory, 'claims', claim.claimName);
     const path = await mkdtemp(join(this.#directory, 'volume-'));
-    await share(path, 0o2777);
-    const files = configMap === undefined ? {} : oneOf(this.#objects, 'ConfigMap', configMap.name).data;
-    for (const [name, text] of Object.entries(files)) await writeFile(join(path, name), text);
+    await share(path, volume.secret === undefined ? 0o2777 : 0o755);
+    await this.#project(volume, path);
     return path;
+  }
+
+  /** Writes the current files of a secret or ConfigMap, each atomically. */
+  async #project({ name, secret, configMap }: Volume, directory: string): Promise<void> {
+    const source = secret ?? configMap;
+    if (source === undefined) return;
+    const files =
+      'secretName' in source
+        ? this.#secrets.get(source.secretName)
+        : oneOf(this.#objects, 'ConfigMap', source.name).data;
+    if (files === undefined) throw new Error(`volume ${name} has no secret`);
+    for (const { key, path } of source.items ?? Object.keys(files).map((each) => ({ key: each, path: each }))) {
+      const text = files[key];
+      if (text === undefined) throw new Error(`the source of volume ${name} has no key ${key}`);
+      const next = join(directory, '..next');
+      await writeFile(next, text);
+      await share(next, 0o440);
+      await rename(next, join(directory, path));
+    }
   }
 
   #publish(): void {
