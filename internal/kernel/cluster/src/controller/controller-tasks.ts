@@ -1,6 +1,5 @@
 import type { BrokerConfig } from '@streambus/settings';
 import { warnOfListeners } from '../diagnostics/client-listeners.ts';
-import { moveDrainedLeaders } from './drained-leaders.ts';
 import { warnOfEndedDemotions } from './ended-demotion-warning.ts';
 import {
   addMissingInternalReplicas,
@@ -11,6 +10,7 @@ import { type LeaderRebalancingDependencies, startLeaderRebalancing } from './le
 import { warnOfSingleReplicaAcks } from './min-insync-warning.ts';
 import { endObsoleteDemotions } from './obsolete-demotions.ts';
 import { finishReassignments, type ReassignmentDependencies } from './reassignment-completion.ts';
+import { moveRemainingLeaders } from './remaining-leaders.ts';
 import { type LeadershipSource, whileMetadataLeader } from './while-metadata-leader.ts';
 
 type ControllerTaskConfig = InternalTopicsConfig &
@@ -40,7 +40,7 @@ export function startControllerTasks(
   return whileMetadataLeader(dependencies.node, () => {
     const ends = [
       finishReassignments(dependencies),
-      moveDrainedLeaders(dependencies),
+      moveRemainingLeaders(dependencies),
       endObsoleteDemotions(dependencies),
       addMissingInternalReplicas(config, dependencies),
       setMissingInternalTopicConfigs(dependencies),

@@ -1,6 +1,12 @@
 import type { prepareHandover } from '@streambus/broker-api';
 import type { RequestOf, ResponseOf } from '@streambus/kafka';
-import { type ChangePartitionCommand, handsOver, type Partition, type TopicPartition } from '@streambus/metadata';
+import {
+  type ChangePartitionCommand,
+  handsOver,
+  type MetadataState,
+  type Partition,
+  type TopicPartition,
+} from '@streambus/metadata';
 import { keyOf, type Move, type MovePlan, partitionIn } from './plan-moves.ts';
 
 export type Prepared = ResponseOf<typeof prepareHandover>;
@@ -34,7 +40,7 @@ export class Reports {
 export interface Choice {
   /** What to request from each broker. The command is safe when this is empty. */
   readonly requests: ReadonlyMap<number, readonly Requested[]>;
-  /** They go before the command. Each names a leader, or only requires that a partition has not changed. */
+  /** Each names a leader, or only requires that a partition has not changed. */
   readonly conditions: readonly ChangePartitionCommand[];
   /** Elections that would lose records, by {@link keyOf}. */
   readonly omitted: ReadonlySet<string>;
@@ -78,7 +84,7 @@ export function chooseSuccessors(plan: MovePlan, reports: Reports): Choice {
 interface Decision {
   /** `free`: the state machine may choose, even if the partition changes first. */
   readonly kind: 'free' | 'conditional' | 'omitted';
-  /** Set if it differs from the state machine's choice. */
+  /** It is named even if the state machine would choose it, because a broker that is resumed first changes that choice. */
   readonly successor?: number | undefined;
   /** The brokers whose response is still needed. */
   readonly ask: readonly number[];
@@ -100,7 +106,7 @@ function decide(move: Move, { after, leaving }: MovePlan, reports: Reports): Dec
   const isComplete = (id: number): boolean => followers.some((each) => each.brokerId === id && each.isComplete);
   const best = mostAdvanced(successors, followers, after.brokers.get(leader)?.demotion?.peerId);
   const next = isComplete(best) ? best : (move.reserves.find(isComplete) ?? best);
-  const successor = next === successors[0] ? undefined : next;
+  const successor = nameOf(next, move, after);
   if (!isComplete(next)) {
     if (move.isOptional) return { kind: 'omitted', ask: [leader] };
     return { kind: 'conditional', successor, ask: [leader], risk: followers.length > 0 ? 'behind' : 'unknown' };
@@ -113,6 +119,11 @@ function decide(move: Move, { after, leaving }: MovePlan, reports: Reports): Dec
   if (mustExpect && move.isOptional) return { kind: 'omitted', ask: [leader, next] };
   if (mustExpect) return { kind: 'conditional', successor, ask: [leader, next], risk: 'unknown' };
   return { kind: 'conditional', successor, ask: next === best ? [] : [leader] };
+}
+
+/** An election names its leader itself, and only the state machine can choose a drained broker, as its last resort. */
+function nameOf(next: number, { before, isOptional }: Move, { brokers }: MetadataState): number | undefined {
+  return !isOptional && brokers.get(next)?.status === 'active' && before.isr.includes(next) ? next : undefined;
 }
 
 function conditionOf(

@@ -1,6 +1,13 @@
-import type { CommandAnswer, ElectionOutcome, MetadataCommand, SingleCommand, SingleResult } from '@streambus/metadata';
+import type {
+  ChangePartitionCommand,
+  CommandAnswer,
+  ElectionOutcome,
+  MetadataCommand,
+  SingleCommand,
+  SingleResult,
+} from '@streambus/metadata';
 import type { Choice } from './choose-successors.ts';
-import { keyOf, type MovePlan, partsOf } from './plan-moves.ts';
+import { keyOf, type MovePlan, partitionIn, partsOf } from './plan-moves.ts';
 
 /** The state machine's limit. */
 const maxCommandsPerBatch = 10_000;
@@ -17,7 +24,7 @@ export interface ConditionalCommand {
 /** @param guards - conditions that go into every entry */
 export function withConditions(
   original: MetadataCommand,
-  { moves }: MovePlan,
+  { moves, after }: MovePlan,
   { conditions, omitted }: Pick<Choice, 'conditions' | 'omitted'>,
   guards: readonly SingleCommand[],
 ): ConditionalCommand {
@@ -39,7 +46,13 @@ export function withConditions(
   const earlier: MetadataCommand[] = [];
   while (rest.length > 0 && rest.length + parts.length > room)
     earlier.push({ kind: 'batch', commands: [...guards, ...rest.splice(0, room)] });
-  const first = [...guards, ...rest];
+  // A partition that has no successor gets one if a broker is resumed first, and that changes no epoch before the
+  // command. So the condition that it stays follows the command.
+  const stays = (each: ChangePartitionCommand): boolean =>
+    each.leader === undefined && partitionIn(after, each)?.partitionEpoch === each.partitionEpoch;
+  const first = [...guards, ...rest.filter((each) => !stays(each))];
+  const commands = [...first, ...parts, ...rest.filter(stays)];
+  const partsEnd = first.length + parts.length;
 
   const restore = (part: SingleCommand | undefined, result: SingleResult): SingleResult => {
     if (part?.kind === 'drainBroker' && result.kind === 'drainBroker') {
@@ -59,13 +72,13 @@ export function withConditions(
   const unwrap = (answer: CommandAnswer): CommandAnswer | undefined => {
     if (answer.status === 'refused') {
       const { commandIndex: index = first.length, ...refusal } = answer.refusal;
-      if (index < first.length) return undefined;
+      if (index < first.length || index >= partsEnd) return undefined;
       const commandIndex = index - first.length;
       return { ...answer, refusal: original.kind === 'batch' ? { ...refusal, commandIndex } : refusal };
     }
     const all = answer.result.kind === 'batch' ? answer.result.results : [];
-    const results = all.slice(first.length).map((result, index) => restore(given[index], result));
+    const results = all.slice(first.length, partsEnd).map((result, index) => restore(given[index], result));
     return { ...answer, result: original.kind === 'batch' ? { kind: 'batch', results } : (results[0] as SingleResult) };
   };
-  return { command: { kind: 'batch', commands: [...first, ...parts] }, earlier, unwrap };
+  return { command: { kind: 'batch', commands }, earlier, unwrap };
 }

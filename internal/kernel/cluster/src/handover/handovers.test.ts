@@ -607,3 +607,24 @@ it('does not propose a move that the current state refuses, because a later stat
   const answer = await bench.run(demote);
   expect([answer.status, bench.leaders]).toEqual(['refused', [1]]);
 });
+
+it.each([
+  ['the only successor', [2, 3], 1],
+  ['the first successor', [2], 3],
+])(
+  'does not give a partition to a follower that is behind, and becomes %s just before the commit',
+  async (_name, drained, leader) => {
+    const bench = new Bench();
+    for (const brokerId of drained) bench.commit({ ...drain, brokerId });
+    const isr = [1, 2, 3].map((brokerId) => ({ brokerId }));
+    expect(bench.node(1).store.state.topics.get('a')?.partitions[0]?.isr).toEqual(isr.map(({ brokerId }) => brokerId));
+    bench.store(10);
+    Object.assign(bench.ends, { 2: 7, 3: 10 });
+    bench.beforeCommit = () => bench.commit({ kind: 'unfenceBroker', brokerId: 2, incarnation });
+    const answer = bench.submit(drain);
+    await bench.pass(500);
+    expect(bench.leaders).toEqual([leader]);
+    bench.ends[2] = 10;
+    expect([(await bench.clock.until(answer)).status, bench.warnings]).toEqual(['applied', []]);
+  },
+);

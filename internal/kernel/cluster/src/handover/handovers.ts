@@ -183,7 +183,7 @@ export class Handovers {
       return { kind: 'urgent', notBeforeMs: this.#leaveByMs };
     const isUrgent = (part: SingleCommand): boolean => {
       if (part.kind !== 'updateBroker') return part.kind === 'fenceBroker' || leavesIsr(part, nodeId);
-      // The controller repeats an operator's demotion for the partitions that could not move at first, and for a restarted process.
+      // The controller repeats an operator's demotion for a restarted process.
       return (
         Boolean(part.demotion) &&
         ![...store.state.brokers.values()].some(({ demotion }) => demotion?.symptom === 'operator')

@@ -5,7 +5,6 @@ import {
   type MetadataState,
   type MetadataStore,
   metadataLevel,
-  partitionsLedBy,
   type SingleCommand,
 } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
@@ -40,8 +39,6 @@ export interface DemotionControllerDependencies {
 export class DemotionController {
   readonly #dependencies: DemotionControllerDependencies;
   #warnedMs = Number.NEGATIVE_INFINITY;
-  /** The last state in which no leadership could move. */
-  #settledVersion = -1;
   #isActing = false;
   /** The early suspects whose handover has begun. */
   #anticipated: readonly number[] = [];
@@ -107,7 +104,6 @@ export class DemotionController {
     if (unfit.some(({ brokerId }) => brokerId === config.nodeId) && this.#hasSuccessor())
       void this.#act(() => this.#resign());
     else if (change !== undefined) void this.#act(() => this.#apply(change));
-    else this.#moveRemainingLeaders(state, demoted);
     if (change === undefined) this.#warnUnlessDemoted();
   }
 
@@ -130,8 +126,9 @@ export class DemotionController {
   }
 
   async #apply({ brokers, demotion, reason, suspect, replaced = [] }: DemotionChange): Promise<void> {
-    const { logger } = this.#dependencies;
-    await this.#propose([...updatesOf(replaced, null), ...updatesOf(brokers, demotion)]);
+    const { store, logger, stopping: signal } = this.#dependencies;
+    const commands = [...updatesOf(replaced, null), ...updatesOf(brokers, demotion)];
+    await store.batch({ commands }, { signal, timeoutMs });
     const fieldsOf = (some: readonly Broker[]) => ({ brokers: some.map(({ brokerId }) => brokerId) });
     const fields = fieldsOf(brokers);
     if (replaced.length > 0)
@@ -139,23 +136,6 @@ export class DemotionController {
     if (reason === 'slow') logger.warn({ ...suspect, ...fields }, 'demoted a slow broker');
     else if (demotion === null) logger.info({ ...fields, reason }, 'ended the demotion of a broker');
     else logger.info(fields, 'a demoted broker is well again, and returns to the in-sync replicas');
-  }
-
-  /** A demoted broker keeps the partitions that have no other replica in sync, until one has caught up. */
-  #moveRemainingLeaders(state: MetadataState, demoted: readonly Broker[]): void {
-    if (state.version === this.#settledVersion) return;
-    const leader = demoted.find(
-      ({ brokerId }) =>
-        state.brokerLoads.get(brokerId)?.leaderCount !== 0 &&
-        partitionsLedBy(state, brokerId).some(({ partition }) => partition.isr.some((id) => isFit(state, id))),
-    );
-    if (leader === undefined) this.#settledVersion = state.version;
-    else void this.#act(() => this.#propose(updatesOf([leader], leader.demotion ?? null)));
-  }
-
-  async #propose(commands: readonly SingleCommand[]): Promise<void> {
-    const { store, stopping: signal } = this.#dependencies;
-    await store.batch({ commands }, { signal, timeoutMs });
   }
 
   #warnUnlessDemoted(): void {

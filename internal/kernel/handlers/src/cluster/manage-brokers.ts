@@ -60,8 +60,12 @@ async function act(
   brokerId: number,
   call: CallOptions,
 ): Promise<void> {
-  const { store, membership } = dependencies;
+  const { node, store, membership } = dependencies;
+  const arrivalTerm = node.status().term;
   const state = await store.read({ barrier: true });
+  const { nodeId, term, leader } = node.status();
+  // A controller that was paused finds requests whose senders have given up, and may have asked for the opposite since.
+  if (term !== arrivalTerm && action !== 'describe') throw notController(nodeId, leader === nodeId ? 0 : leader);
   switch (action) {
     case 'describe':
       return;
