@@ -2,12 +2,9 @@ import type { PeerHandler } from '@streambus/broker-api';
 import { progressHandler, type Quorum, RequestForwarder } from '@streambus/cluster';
 import { shareStatePeerHandler } from '@streambus/coordination';
 import {
-  checkReassignmentsHandler,
   createControllerHandlers,
   createHandlers,
   describeKnownBrokersHandler,
-  describeReplicasHandler,
-  electReplicasHandler,
   manageUpgradeHandler,
   produceForBroker,
   transactionPeerHandlers,
@@ -43,9 +40,6 @@ export function createRoutes(
     describeKnownBrokersHandler({ quorum, authorizer }),
     describeHealthHandler(kernel, quorum.node),
     ...outlookHandlers(kernel, certificates),
-    describeReplicasHandler(kernel),
-    electReplicasHandler(kernel),
-    checkReassignmentsHandler(kernel),
     manageUpgradeHandler(quorum, kernel, loggers.controller),
     ...forwarder.handlers,
   ] as readonly Handler[];

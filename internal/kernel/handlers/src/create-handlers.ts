@@ -1,4 +1,10 @@
-import { describeLags, describeTopicSizes } from '@streambus/broker-api';
+import {
+  checkReassignments,
+  describeLags,
+  describeReplicas,
+  describeTopicSizes,
+  electReplicas,
+} from '@streambus/broker-api';
 import type { ControllerHandler, Quorum } from '@streambus/cluster';
 import { apis } from '@streambus/kafka';
 import type { Authorizer } from '@streambus/security';
@@ -15,7 +21,6 @@ import { describeDisksHandler } from './cluster/describe-disks.ts';
 import { describeQuorumHandler } from './cluster/describe-quorum.ts';
 import { type ManageBrokersDependencies, manageBrokersHandler } from './cluster/manage-brokers.ts';
 import { raftVoterHandlers } from './cluster/raft-voters.ts';
-import { alterPartitionReassignmentsHandler, listPartitionReassignmentsHandler } from './cluster/reassignments.ts';
 import { unregisterBrokerHandler } from './cluster/unregister-broker.ts';
 import { describeConfigsHandler } from './configs/describe-configs.ts';
 import { consumerGroupDescribeHandler, consumerGroupHeartbeatHandler } from './groups/consumer-groups.ts';
@@ -120,8 +125,13 @@ export function createHandlers(
     loadLater(apis.alterReplicaLogDirs, async () => (await rare()).alterReplicaLogDirsHandler(services)),
     loadLater(apis.describeProducers, async () => (await rare()).describeProducersHandler(services)),
     loadLater(apis.electLeaders, async () => (await rare()).electLeadersHandler(services)),
-    alterPartitionReassignmentsHandler(services),
-    listPartitionReassignmentsHandler(services),
+    loadLater(apis.alterPartitionReassignments, async () =>
+      (await rare()).alterPartitionReassignmentsHandler(services),
+    ),
+    loadLater(apis.listPartitionReassignments, async () => (await rare()).listPartitionReassignmentsHandler(services)),
+    loadLater(checkReassignments, async () => (await rare()).checkReassignmentsHandler(broker)),
+    loadLater(describeReplicas, async () => (await rare()).describeReplicasHandler(broker)),
+    loadLater(electReplicas, async () => (await rare()).electReplicasHandler(broker)),
     loadLater(apis.getTelemetrySubscriptions, async () => (await rare()).getTelemetrySubscriptionsHandler(services)),
     loadLater(apis.pushTelemetry, async () => (await rare()).pushTelemetryHandler(services)),
     loadLater(apis.updateFeatures, async () => (await rare()).updateFeaturesHandler(services)),

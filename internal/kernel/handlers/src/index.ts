@@ -9,8 +9,6 @@ export { createBrokerAuthorizer } from './access/broker-authorizer.ts';
 export { type AuditedApi, auditedApis } from './audit/changes.ts';
 export { describeKnownBrokersHandler } from './cluster/describe-known-brokers.ts';
 export { manageUpgradeHandler } from './cluster/manage-upgrade.ts';
-export { checkReassignmentsHandler } from './cluster/reassignments.ts';
-export { describeReplicasHandler, electReplicasHandler } from './cluster/unclean-elections.ts';
 export { withdrawReplicasHandler } from './cluster/withdraw-replicas.ts';
 export { alterClientMetrics } from './configs/client-metrics-configs.ts';
 export { alterGroupConfigs } from './configs/group-configs.ts';

@@ -2,6 +2,12 @@
 
 export { alterReplicaLogDirsHandler } from './cluster/alter-replica-log-dirs.ts';
 export { electLeadersHandler } from './cluster/elect-leaders.ts';
+export {
+  alterPartitionReassignmentsHandler,
+  checkReassignmentsHandler,
+  listPartitionReassignmentsHandler,
+} from './cluster/reassignments.ts';
+export { describeReplicasHandler, electReplicasHandler } from './cluster/unclean-elections.ts';
 export { updateFeaturesHandler } from './cluster/update-features.ts';
 export { alterConfigsHandler, incrementalAlterConfigsHandler } from './configs/alter-configs.ts';
 export { listConfigResourcesHandler } from './configs/list-config-resources.ts';
