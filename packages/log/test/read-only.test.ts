@@ -69,6 +69,12 @@ describe('opening a log with readOnly', () => {
     });
   });
 
+  it('takes the root of a new ext4 file system for an empty directory', async () => {
+    const { disk, open } = createBench();
+    await disk.makeDirectory('/volume/lost+found');
+    expect((await open({ directory: '/volume', readOnly: true })).log.endOffset).toBe(0);
+  });
+
   it('finds a log that has no frames yet', async () => {
     const { open } = createBench();
     await open({ lock: true });

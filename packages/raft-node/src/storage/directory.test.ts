@@ -267,6 +267,7 @@ describe('an open directory', () => {
   it.each([
     ['gone', '/raft.rescued-ID'],
     ['empty', '/raft/snapshot'],
+    ['an empty volume', '/raft/snapshot'],
     ['foreign', '/raft/snapshot.rescued-ID'],
     ['older', '/raft/snapshot.rescued-ID'],
   ])('that is %s is not changed, and the state is saved durably as %s', async (kind, pattern) => {
@@ -277,6 +278,7 @@ describe('an open directory', () => {
       await writeIdentity(memory, '/raft/identity', { ...founder, firstVoters: [], storageId: 'other' });
     else if (kind === 'gone') await memory.remove('/raft');
     else for (const name of await stepped.names()) await memory.remove(`/raft/${name}`);
+    if (kind === 'an empty volume') await memory.makeDirectory('/raft/lost+found');
     expect(await check()).toMatchObject({ code: 'RAFT_NODE_STORAGE_DAMAGED', file: '/raft' });
     for (const change of [
       () => knownPeers.remember(2, 'two'),
