@@ -17,13 +17,17 @@ declare -A debian=(
   [librdkafka]=librdkafka-dev [mvn]=maven [openssl]=openssl [pgbouncer]=pgbouncer [postgresql]=postgresql [prometheus]=prometheus [promtool]=prometheus
   [python3]='python3 python3-venv' [redis-server]=redis-server [script]=bsdutils [systemd]=systemd [wine]='wine wine64' [zsh]=zsh
   [mkfs.btrfs]=btrfs-progs [mkfs.ext4]=e2fsprogs [mkfs.xfs]=xfsprogs
+  [arm64]='qemu-user-static libstdc++6-arm64-cross libatomic1-arm64-cross'
+  [guest]='debian-archive-keyring e2fsprogs mmdebstrap qemu-system-x86 qemu-utils xfsprogs'
 )
 
 has() {
   case $1 in
+    arm64) command -v qemu-aarch64-static && ls /usr/aarch64-linux-gnu/lib/{libstdc++.so.6,libatomic.so.1} ;;
     chromium) command -v chromium || command -v google-chrome ;;
     confluent-kafka) python3 -c 'import confluent_kafka' ;;
     git-history) [ "$(git rev-parse --is-shallow-repository)" = false ] && git merge-base --is-ancestor 4ebdeab HEAD ;;
+    guest) type mmdebstrap qemu-system-x86_64 qemu-img mkfs.{ext4,xfs} && ls /usr/share/keyrings/debian-archive-keyring.* ;;
     kubernetes) command -v helm && command -v kubectl && command -v kube-apiserver && command -v etcd ;;
     librdkafka) [ -e /usr/include/librdkafka/rdkafka.h ] ;;
     mkfs.*)
@@ -45,6 +49,11 @@ has() {
 install_confluent-kafka() {
   timeout 60 python3 -m venv "$scratch/python" && timeout 120 "$scratch/python/bin/pip" install -q confluent-kafka &&
     PATH="$scratch/python/bin:$PATH"
+}
+
+install_actionlint() {
+  timeout 300 micromamba create -y -q -p "$scratch/actionlint" --override-channels -c conda-forge actionlint &&
+    PATH="$PATH:$scratch/actionlint/bin"
 }
 
 # SeaweedFS is a real S3 server.

@@ -53,6 +53,9 @@ jobs:
           TEST_SEED: ${{ inputs.seed || format('{0}00000', github.run_number) }}
           REQUIRE_ALL_TESTS: ${{ inputs.require-all-tests }}
 
+  kind:
+    uses: ./.github/workflows/kind.yml
+
   mutants:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
