@@ -1,4 +1,5 @@
 /** Turns a page of the manual into a Bash script that runs its examples in order. */
+import type { Step } from '@streambus-testing/harness';
 
 /** How to run the steps that contain some text. A step is a shell command, or a block of JavaScript or TypeScript. */
 export interface Treatment {
@@ -24,11 +25,6 @@ export interface PagePlan {
   /** What the page assumes. Default: a broker on port 9092. */
   readonly setUp?: string;
   readonly steps?: Readonly<Record<string, Treatment>>;
-}
-
-export interface Step {
-  readonly language: string;
-  readonly text: string;
 }
 
 /**
@@ -62,17 +58,6 @@ bucket() {
   export AWS_ENDPOINT_URL=$(cat ../endpoint) AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test AWS_REGION=us-east-1 no_proxy=127.0.0.1 NO_PROXY=127.0.0.1
 }
 `;
-
-/** The commands of a page's `sh` blocks, and its `js` and `ts` blocks. */
-export function stepsOf(page: string): readonly Step[] {
-  const blocks = page.matchAll(/^( *)```(sh|js|ts)\n([\s\S]*?)^ *```/gm);
-  return [...blocks].flatMap(([, indent = '', language = '', block = '']) => {
-    const code = block.replaceAll(new RegExp(`^${indent}`, 'gm'), '');
-    // A line that is indented, or closes a function, continues a command.
-    const texts = language === 'sh' ? code.trimEnd().split(/\n(?![ }])/) : [code];
-    return texts.map((text) => ({ language, text }));
-  });
-}
 
 /** @param common - treatments for the steps of every page */
 export function scriptOf(

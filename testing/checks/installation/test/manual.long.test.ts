@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { hasProgram, makeTemporaryDirectory, type TemporaryDirectory } from '@streambus-testing/harness';
+import { hasProgram, makeTemporaryDirectory, stepsOf, type TemporaryDirectory } from '@streambus-testing/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { publishAll, root, runIn, scriptOf, startLocalRegistry, stepsOf } from '../src/index.ts';
+import { publishAll, root, runIn, scriptOf, startLocalRegistry } from '../src/index.ts';
 import { common, otherHosts, plans } from './manual-plans.ts';
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');

@@ -13,6 +13,7 @@ export { fetchBy, MissingError, runOrThrow, skipMissing } from './fetch.ts';
 export { connectKafka, type KafkaClient } from './kafka-client.ts';
 export { ignoreKafkajsTimerWarning } from './kafkajs-warning.ts';
 export { type MeasuredBroker, startMeasuredBroker } from './measured-broker.ts';
+export { type Step, stepsOf } from './page-steps.ts';
 export { type PlantedBug, plantBug } from './plant-bug.ts';
 export { hasPgBouncer, hasPostgres, type PostgresServer, startPgBouncer, startPostgres } from './postgres.ts';
 export { buildRelease, checkoutRelease, lastRelease, type Release, releases } from './releases.ts';
