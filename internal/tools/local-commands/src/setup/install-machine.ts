@@ -42,7 +42,9 @@ export async function installMachine(
       apply: async () => print(await runAsBroker(machine, [...command, 'doctor', '--config', configDirectory]), ''),
     },
     ...(unit === undefined || unit.change === 'replaced' ? [] : unit.steps),
-    ...(unit === undefined ? [] : planStart(broker.config, isActive, options, context)),
+    ...(unit === undefined
+      ? []
+      : planStart(broker.config, { isActive, isUnitKept: unit.change === 'none' }, options, context)),
   ];
   print(`Plan for broker ${broker.id}:`, ...steps.map(({ description }) => `  ${description}`), '');
   if (options.dryRun) return print(...describeKept(broker), 'Nothing was changed (--dry-run).');

@@ -7,7 +7,7 @@ export const serviceName = 'streambus';
 export const configDirectory = '/etc/streambus';
 export const stateDirectory = '/var/lib/streambus';
 
-/** The unit's ProtectHome, PrivateTmp and PrivateDevices replace these directories. */
+/** The unit's ProtectHome and PrivateTmp replace these directories. /dev is in memory, and earlier units replace it too. */
 const hiddenDirectory = /^\/(?:home|root|run\/user|tmp|var\/tmp|dev)(?=\/|$)/;
 
 /** Why the service cannot use a path, as the end of a sentence. Undefined if it can. */

@@ -61,18 +61,32 @@ function fail(problem: string): CliError {
 /** A running broker is never restarted: on several machines at once, that would stop the cluster. */
 export function planStart(
   config: BrokerConfig,
-  isActive: boolean,
+  { isActive, isUnitKept }: { readonly isActive: boolean; readonly isUnitKept: boolean },
   { start }: InstallOptions,
   context: InstallContext,
 ): readonly Step[] {
   const systemctl = async (...args: readonly string[]): Promise<void> =>
     void (await mustRun(context.machine, ['systemctl', ...args]));
-  const reload = { description: 'reload the units of systemd', apply: () => systemctl('daemon-reload') };
+  const reload = {
+    description: 'reload the units of systemd, if they have changed',
+    async apply() {
+      if (!isUnitKept || !(await isLoaded(context.machine, start))) await systemctl('daemon-reload');
+    },
+  };
   if (!start) return [reload];
-  const enable = { description: 'enable the service at boot', apply: () => systemctl('enable', serviceName) };
-  if (isActive) return [reload, enable, { description: 'keep the service running' }];
+  const enable = {
+    description: 'enable the service at boot',
+    apply: () => systemctl('enable', '--no-reload', serviceName),
+  };
+  if (isActive) return [enable, reload, { description: 'keep the service running' }];
   const apply = (): Promise<void> => systemctl('start', serviceName).then(() => untilListening(config, context));
-  return [reload, enable, { description: 'start the service', apply }];
+  return [enable, reload, { description: 'start the service', apply }];
+}
+
+/** Whether systemd knows the unit as it is on disk. A reload takes 90 s while a share of /etc/fstab hangs. */
+async function isLoaded(machine: Machine, isEnabled: boolean): Promise<boolean> {
+  const { output } = await machine.run(['systemctl', 'show', '--property=NeedDaemonReload,UnitFileState', serviceName]);
+  return /^NeedDaemonReload=no$/m.test(output) && (!isEnabled || /^UnitFileState=enabled$/m.test(output));
 }
 
 /** For systemd, the service has started as soon as Node is executed. It cannot be ready before the other machines are. */

@@ -37,6 +37,7 @@ class FakeMachine implements Machine {
   addresses = ['127.0.0.1', '10.0.0.1'];
   environment: Record<string, string> = {};
   isActive = false;
+  needsReload = false;
   mounts = ['/'];
   fails: (line: string) => boolean = () => false;
   readonly disk = createMemoryDisk();
@@ -78,6 +79,8 @@ class FakeMachine implements Machine {
     if (program === 'getent') return result(this.ids.has(`${first} ${path}`), `::${this.ids.get(`${first} ${path}`)}`);
     if (this.fails(line)) return result(false, 'it failed');
     if (first === 'is-active') return result(this.isActive);
+    if (first === 'show')
+      return result(true, `NeedDaemonReload=${this.needsReload ? 'yes' : 'no'}\nUnitFileState=enabled`);
     if (path === '--version') return result(true);
     this.changes.push(line);
     if (program === 'groupadd') this.ids.set('group streambus', 900);
@@ -381,7 +384,10 @@ describe('the unit', () => {
     await machine.disk.makeDirectory('/mnt/backup');
     await install();
     const unit = await read(unitPath);
-    const old = unit.replace('KillMode=mixed\n', '').replace('"-/mnt"', '"-/mnt/backup"');
+    const old = unit
+      .replace('KillMode=mixed\n', '')
+      .replace('DevicePolicy=closed', 'PrivateDevices=true')
+      .replace('"-/mnt"', '"-/mnt/backup"');
     return [unit, old.replace('Environment=BROKER_MEMORY_GIB=4', 'MemoryMax=8G')];
   }
 
@@ -441,6 +447,17 @@ describe('cluster install', () => {
     expect(machine.changes.splice(0).join('\n')).toMatch(/^901: .* doctor .*start streambus$/ms);
     await install();
     expect(machine.changes.filter((line) => !/doctor|daemon-reload|enable/.test(line))).toEqual([]);
+  });
+
+  it('reloads systemd at most once, and only after a change, because a share that hangs delays each reload', async () => {
+    await init(bucket);
+    const reloads = async () => {
+      await install();
+      return machine.changes.splice(0).filter((line) => /daemon-reload|enable (?!--no-reload)/.test(line)).length;
+    };
+    expect([await reloads(), await reloads()]).toEqual([1, 0]);
+    machine.needsReload = true;
+    expect(await reloads()).toBe(1);
   });
 
   it('completes a run that failed at any kind of step', async () => {

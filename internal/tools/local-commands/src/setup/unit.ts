@@ -23,6 +23,7 @@ const publicFile = { owner: 'root:root', mode: 0o644 };
 /** The lines that any release has generated. Add a line here when it leaves the shipped unit. */
 const generated = [
   /^Documentation=/,
+  /^PrivateDevices=true$/,
   /^ExecStart="[^"]*" "[^"]*" start --config \/etc\/streambus$/,
   /^Environment=AWS_SHARED_CREDENTIALS_FILE=\/etc\/streambus\/aws-credentials$/,
 ];
