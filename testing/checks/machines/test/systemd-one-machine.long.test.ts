@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { installPackages, packOwn } from '../src/guest/packages.ts';
 import { Orders } from '../src/systemd/orders.ts';
 import { commandsOf } from '../src/systemd/page.ts';
-import { enter, keepCompileCache, propertiesOf, start, stopCleanly, untilReady } from '../src/systemd/service.ts';
+import { enter, propertiesOf, start, stopCleanly, untilReady } from '../src/systemd/service.ts';
 import {
   mountShare,
   repairShare,
@@ -13,7 +13,7 @@ import {
   withdrawShare,
 } from '../src/systemd/share.ts';
 import { hasSiteTools, siteNeeds, startSite } from '../src/systemd/site.ts';
-import { slowMachineOptions } from '../src/systemd/slow-machine.ts';
+import { adaptService, slowMachineOptions } from '../src/systemd/slow-machine.ts';
 import { timeout, useSite } from '../src/systemd/use-site.ts';
 
 const polling = { timeout: 600_000, interval: 3000 };
@@ -40,7 +40,8 @@ describe.skipIf(!hasSiteTools)(`one machine with real systemd (needs ${siteNeeds
     // The guest's /usr/local is the result of this command.
     expect(installCommand).toContain('install.mjs --global');
     await mountShare(guest);
-    await guest.run(`${init} ${slowMachineOptions}`);
+    // Within the unit's own TimeoutStopSec. A stop also waits most of it for a share that hangs.
+    await guest.run(`${init} ${slowMachineOptions(25_000)}`);
     await enter(guest, clusterInstall);
     let output = '';
     for (const command of use) output += await enter(guest, `${select}\n${command}`);
@@ -59,7 +60,7 @@ describe.skipIf(!hasSiteTools)(`one machine with real systemd (needs ${siteNeeds
   it('stops cleanly, and starts again', async () => {
     const { guest } = site();
     await stopCleanly(guest);
-    await keepCompileCache(guest);
+    await adaptService(guest);
     await start(guest);
     await orders.writeAndVerify();
   });

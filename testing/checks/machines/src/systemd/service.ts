@@ -2,15 +2,6 @@
 import type { Guest } from '../guest/guest.ts';
 import { retryIfSlow } from './slow-machine.ts';
 
-/** The unit's own cache is empty at each start, which costs many seconds under emulation. */
-export async function keepCompileCache(guest: Guest): Promise<void> {
-  await guest.writeFile(
-    '/etc/systemd/system/streambus.service.d/cache.conf',
-    '[Service]\nCacheDirectory=streambus\nCacheDirectoryMode=0700\nEnvironment=NODE_COMPILE_CACHE=/var/cache/streambus\n',
-  );
-  await guest.run('systemctl daemon-reload');
-}
-
 /** Runs a command of the manual in the guest; resolves with its stdout. */
 export function enter(guest: Guest, command: string): Promise<string> {
   return retryIfSlow(() => guest.run(command));
