@@ -20,10 +20,6 @@ export function useSite(start: () => Promise<Site>): () => Site {
     context.onTestFailed(async () => {
       failed = context.task.name;
       console.error(await running.describeLogs());
-      for (
-        let i = 0;
-        i < 200 && (await import('node:fs')).existsSync('/tmp/w/guest.hold');
-      )
     });
   });
   afterAll(() => site?.[Symbol.asyncDispose]());
