@@ -1840,6 +1840,18 @@ importers:
       '@streambus/object-store':
         specifier: workspace:*
         version: link:../../../packages/object-store
+      '@streambus/raft-node':
+        specifier: workspace:*
+        version: link:../../../packages/raft-node
+      '@streambus/runtime':
+        specifier: workspace:*
+        version: link:../../../packages/runtime
+      rolldown:
+        specifier: ^1.5.1
+        version: 1.5.1
+      streambus:
+        specifier: workspace:*
+        version: link:../../../apps/broker
 
   testing/checks/misuse:
     dependencies:

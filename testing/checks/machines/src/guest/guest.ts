@@ -9,7 +9,7 @@ import {
   type TemporaryDirectory,
   within,
 } from '@streambus-testing/harness';
-import { buildSystem, type GuestDisk, makeImage, makeLocalImage, makeOverlay } from './images.ts';
+import { bareInit, buildSystem, type GuestDisk, makeImage, makeLocalImage, makeOverlay } from './images.ts';
 import { type Hardware, Qemu } from './qemu.ts';
 
 const tools = ['mmdebstrap', 'qemu-system-x86_64', 'qemu-img', 'mkfs.ext4', 'mkfs.xfs', 'setpriv'];
@@ -43,6 +43,8 @@ export interface GuestOptions {
   readonly ports?: readonly number[];
   /** The guest's network, instead of `ports`. */
   readonly tap?: Tap;
+  /** False boots faster, but the guest has no services and cannot {@link Guest.reboot}. Default true. */
+  readonly systemd?: boolean;
 }
 
 export type RunOptions = Pick<ProgramOptions, 'input' | 'timeoutMs'>;
@@ -55,7 +57,7 @@ export interface GuestResult {
 
 /** Boots Debian with systemd and the running Node, on disks of its own. @throws MissingError if Debian cannot be fetched */
 export async function startGuest(options: GuestOptions = {}): Promise<Guest> {
-  const { prefix, disks = [], ports = [], tap } = options;
+  const { prefix, disks = [], ports = [], tap, systemd = true } = options;
   const { kernel, rootImage } = await buildSystem();
   await using stack = new AsyncDisposableStack();
   const directory = stack.use(await makeTemporaryDirectory());
@@ -72,6 +74,7 @@ export async function startGuest(options: GuestOptions = {}): Promise<Guest> {
   const forwards = ports.map((port) => `,hostfwd=tcp:127.0.0.1:${port}-${guestAddress}:${port}`).join('');
   const guest = new Guest(directory, {
     kernel,
+    init: systemd ? undefined : bareInit,
     disks: images.map(overlayOf),
     nic: tap === undefined ? `user,restrict=on${forwards}` : `tap,ifname=${tap.device},script=no,downscript=no`,
     namespace: tap?.namespace,
@@ -89,8 +92,8 @@ function setupScript({ disks = [], tap }: GuestOptions): string {
     `ip address add ${tap?.address ?? guestAddress}/24 dev eth0`,
     'ip link set eth0 up',
     ...disks.map(
-      ({ fileSystem, mountPoint }, index) =>
-        `mount --mkdir -t ${fileSystem} /dev/nvme0n${index + 3} ${quote(mountPoint)}`,
+      ({ fileSystem, mountPoint, mountOptions = 'defaults' }, index) =>
+        `mount --mkdir -t ${fileSystem} -o ${mountOptions} /dev/nvme0n${index + 3} ${quote(mountPoint)}`,
     ),
   ].join('\n');
 }

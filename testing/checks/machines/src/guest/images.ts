@@ -10,6 +10,7 @@ export interface GuestDisk {
   /** XFS needs at least 300. */
   readonly sizeMiB: number;
   readonly mountPoint: string;
+  readonly mountOptions?: string;
 }
 
 export interface System {
@@ -21,6 +22,20 @@ export interface System {
 const units = '/etc/systemd/system';
 /** On the second disk, so that the image of the system depends on nothing in this repository but this file. */
 const guestDirectory = '/usr/local/libexec/guest';
+
+/** Does what the guest's two units do, without systemd. */
+export const bareInit: string = [
+  'export HOME=/root PATH=/usr/local/bin:/usr/sbin:/usr/bin',
+  'mount -t proc proc /proc',
+  'mount -t sysfs sysfs /sys',
+  'mountpoint -q /dev || mount -t devtmpfs devtmpfs /dev',
+  'mount -t tmpfs tmpfs /run',
+  'ip link set lo up',
+  'mount /dev/nvme0n2 /usr/local',
+  `. ${guestDirectory}/setup.sh`,
+  'cd',
+  `exec node ${guestDirectory}/agent.mjs`,
+].join('; ');
 
 const systemFiles = {
   '/etc/hostname': 'guest\n',

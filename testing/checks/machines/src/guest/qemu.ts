@@ -6,6 +6,8 @@ import type { AgentMessage, AgentRequest } from './protocol.ts';
 
 export interface Hardware {
   readonly kernel: string;
+  /** Shell commands, without double quotes, that run instead of systemd. */
+  readonly init: string | undefined;
   /** Files in the format qcow2. The guest sees them as /dev/nvme0n1 and so on. */
   readonly disks: readonly string[];
   /** The value of qemu's `-nic`, without a model. */
@@ -67,13 +69,14 @@ function hasKvm(): boolean {
   return existsSync('/dev/kvm') && /\b(vmx|svm)\b/.test(readFileSync('/proc/cpuinfo', 'utf8'));
 }
 
-function parametersOf({ kernel, disks, nic, consoleFile }: Hardware): readonly string[] {
+function parametersOf({ kernel, init, disks, nic, consoleFile }: Hardware): readonly string[] {
   const kernelOptions = [
     'root=/dev/nvme0n1 rootwait rw console=ttyS0 quiet panic=-1',
     // The check of the timer fails on a busy host.
     'no_timer_check',
     // These save CPU time. With fixed addresses, qemu reuses the code that it has translated for another process.
     'mitigations=off norandmaps cryptomgr.notests audit=0 apparmor=0 init_on_alloc=0',
+    ...(init === undefined ? [] : [`init=/bin/sh -- -ec "${init}"`]),
   ];
   return [
     // qemu takes the first accelerator that works.
