@@ -1834,9 +1834,6 @@ importers:
       '@streambus/client':
         specifier: workspace:*
         version: link:../../../packages/client
-      '@streambus/kafka':
-        specifier: workspace:*
-        version: link:../../../packages/kafka
       '@streambus/object-store':
         specifier: workspace:*
         version: link:../../../packages/object-store
