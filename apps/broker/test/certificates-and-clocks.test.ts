@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createCa } from '@streambus/certificates';
+import { type CertificateRole, createCa } from '@streambus/certificates';
 import { runCommand, useDirectory } from '@streambus-testing/broker';
 import { expect, it } from 'vitest';
 import { dayMs, type ShiftableBroker, startShiftable, startThree } from './outlook-cluster.ts';
@@ -21,9 +21,9 @@ function createIssuer(name: string, caDays: number) {
   const ca = createCa({ name, validity: validFor(caDays) });
   return {
     caFile: write(`${name}.pem`, ca.certificate),
-    issue(subject: string, days: number): string {
+    issue(subject: string, days: number, roles: CertificateRole[] = ['client', 'server']): string {
       const names = [subject, '127.0.0.1'];
-      const issued = ca.issue({ subject, names, roles: ['client', 'server'], validity: validFor(days) });
+      const issued = ca.issue({ subject, names, roles, validity: validFor(days) });
       return write(`${name}-${subject}.pem`, issued.privateKey + issued.certificate);
     },
   };
@@ -80,6 +80,32 @@ it('warns of the certificates of every broker for 30 days, and fails only after 
 
   issue('node-2', 365);
   await expect.poll(check, waitOptions).toMatchObject({ code: 0, stdout: expect.not.stringContaining('node-2') });
+});
+
+it('names a broker that cannot use its new certificate, until the file is corrected or restored', async () => {
+  const { caFile, issue } = createIssuer('company', 3650);
+  await using cluster = await startThree((id) => ({
+    peerTls: 'required',
+    sslKeystoreLocation: issue(`node-${id}`, 365),
+    sslTruststoreLocation: caFile,
+  }));
+  const first = cluster.of(1);
+  const status = async () => (await first.run('cluster status')).stdout;
+  const inUse = readFileSync(join(directory, 'company-node-2.pem'), 'utf8');
+  issue('node-3', 365, ['server']);
+  write('company-node-2.pem', 'damaged');
+  const summary =
+    'roker 3 (listener peer) cannot use its new certificate files: the certificate of node 3 has to serve';
+  await expect.poll(status, waitOptions).toMatch(/broker 2 .*SB_CERTIFICATE_UNUSABLE.*\n.*broker 3 .*UNUSABLE/);
+
+  write('company-node-2.pem', inUse);
+  await expect.poll(status, waitOptions).not.toContain('broker 2 (listener');
+  expect(await status()).toContain(summary);
+  expect(await doctor(first)).toMatchObject([{ status: 'warning', message: expect.stringContaining(summary) }]);
+  expect(await first.overview()).toMatchObject({ risks: [{ summary: expect.stringContaining(summary) }] });
+
+  issue('node-3', 365);
+  await expect.poll(status, waitOptions).not.toContain('certificate');
 });
 
 it('still warns of the CA of clients for 30 days after its expiry, without failing a check', async () => {

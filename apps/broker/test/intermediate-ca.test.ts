@@ -66,7 +66,7 @@ it.each([
   ['a sibling CA', own, sibling.certificate, ['is missing', 'refuse this certificate']],
   ['the certificate itself', own, `${new X509Certificate(own)}`, ['is missing', 'refuse this certificate']],
   ['its expired CA', issue(expired), expired.certificate, ['refuse this certificate', '"CN=expired" has expired']],
-  ['the CA of a server certificate', issue(ours, 'node-1', ['server']), ours.certificate, ['INVALID_PURPOSE']],
+  ['the CA of a server certificate', issue(ours, 'node-1', ['server']), ours.certificate, ['as client and as server']],
 ])('doctor agrees with the handshake on a truststore with %s', async (_, keyStore, trustStore, messages) => {
   const settings = [
     `peer.listen=127.0.0.1:${await freePort()}`,
@@ -83,4 +83,38 @@ it.each([
   expect(findings.filter(({ status }) => status !== 'ok').map(({ message }) => message)).toEqual(
     messages.map((message) => expect.stringContaining(message)),
   );
+});
+
+it.each<[string, CertificateRole[], boolean]>([
+  ['node-1', ['client', 'server'], true],
+  ['streambus-broker', ['client', 'server'], true],
+  ['node-1', ['server'], false],
+  ['node-1', ['client'], false],
+  ['node-2', ['client', 'server'], false],
+  ['NODE-1', ['client', 'server'], false],
+])('doctor fails exactly if the broker cannot start: a certificate of %s for %j', async (name, roles, starts) => {
+  const [keyStore, trustStore] = [write(issue(ours, name, roles)), write(ours.certificate)];
+  const address = { host: '127.0.0.1', port: await freePort() };
+  const settings = [
+    `peers=1@127.0.0.1:${address.port}`,
+    'peer.tls=required',
+    `admin.listen=127.0.0.1:${await freePort()}`,
+    `kafka.listen=127.0.0.1:${await freePort()}`,
+    `ssl.keystore.location=${keyStore}`,
+    `ssl.truststore.location=${trustStore}`,
+  ].flatMap((each) => ['--set', each]);
+  const { stdout } = await runCommand(['doctor', '--json', '--storage', 'memory', ...settings]);
+  const findings: readonly { check: string; status: string }[] = JSON.parse(stdout).findings;
+  const passes = findings.every(({ check, status }) => check !== 'certificates' || status !== 'problem');
+  const outcome = await startShiftable({
+    peers: [{ id: 1, address }],
+    peerTls: 'required',
+    sslKeystoreLocation: keyStore,
+    sslTruststoreLocation: trustStore,
+  }).then(
+    (broker) => broker[Symbol.asyncDispose]().then(() => 'started'),
+    (error: Error) => error.message,
+  );
+  expect(outcome).toMatch(starts ? 'started' : 'the certificate of node 1');
+  expect(passes, stdout).toBe(starts);
 });

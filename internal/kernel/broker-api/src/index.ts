@@ -79,6 +79,7 @@ export {
   explainCertificate,
   explainRetentionRisk,
   explainUnchecked,
+  explainUnusableCertificate,
   explainWrongClock,
   hasExpired,
   type OutlookMessage,

@@ -43,7 +43,7 @@ export { BrokerPresence } from './membership/broker-presence.ts';
 export { clusterIdOf } from './membership/cluster-id.ts';
 export { clusterFinder } from './membership/cluster-membership.ts';
 export { kafkaListener } from './membership/peer-listener.ts';
-export type { PeerSecurity } from './membership/peer-security.ts';
+export { certificateNames, type PeerSecurity } from './membership/peer-security.ts';
 export { explainRemoval } from './membership/removal.ts';
 export { sharedMachineOf } from './membership/shared-machine.ts';
 export { PendingElections } from './quorum/pending-elections.ts';

@@ -29,6 +29,7 @@ export interface CertificatePorts extends Pick<BrokerPorts, 'clock' | 'disk' | '
       certificate: CertificateFacts,
       firstCa: () => CertificateFacts | undefined,
       lapsedCas: () => readonly CertificateFacts[],
+      problem: () => string | undefined,
     ): void;
   };
 }
@@ -69,7 +70,7 @@ export async function watchCertificate(
   const note = (credentials: StoredCredentials): CertificateFacts => {
     const noted = describeCertificate(credentials.certificate);
     noteAuthorities(credentials);
-    meters.use(listener, noted, currentAuthority, recentlyLapsed);
+    meters.use(listener, noted, currentAuthority, recentlyLapsed, () => watch.problem);
     return noted;
   };
   const watch = await watchCredentials(

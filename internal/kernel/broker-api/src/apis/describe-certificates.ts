@@ -24,5 +24,11 @@ export const describeCertificates = {
         leftMs: { type: 'int64', versions: '0+' },
       },
     },
+    /** The listeners that keep an earlier certificate, because their files have changed and cannot be used. */
+    unusable: {
+      type: 'array',
+      versions: '0+',
+      items: { listener: { type: 'string', versions: '0+' }, reason: { type: 'string', versions: '0+' } },
+    },
   },
 } as const;

@@ -1,4 +1,4 @@
-import type { ExpiringCertificate, Outlook, RetentionRisk, WrongClock } from './outlook.ts';
+import type { ExpiringCertificate, Outlook, RetentionRisk, UnusableCertificate, WrongClock } from './outlook.ts';
 
 /** A warning for people. The summary begins in lower case, and the remedy consists of sentences. */
 export interface OutlookMessage {
@@ -70,6 +70,13 @@ export function explainCertificate(certificate: ExpiringCertificate): OutlookMes
     remedy: isCa
       ? 'Renew it with "streambus certs renew --authority", or replace it, and give it to all brokers and clients.'
       : 'Renew it with "streambus certs renew" or at your own CA, and copy the new file over the old one. The broker needs no restart.',
+  };
+}
+
+export function explainUnusableCertificate({ broker, listeners, reason }: UnusableCertificate): OutlookMessage {
+  return {
+    summary: `broker ${broker} (${named('listener', listeners)}) cannot use its new certificate files: ${reason}`,
+    remedy: 'Correct the files before the broker restarts: it has the previous certificate only in memory.',
   };
 }
 

@@ -30,6 +30,13 @@ export interface ExpiringCertificate {
   readonly leftMs: number;
 }
 
+/** Files that a running broker has refused. It keeps the earlier certificate only until it stops. */
+export interface UnusableCertificate {
+  readonly broker: number;
+  readonly listeners: readonly string[];
+  readonly reason: string;
+}
+
 export interface WrongClock {
   readonly broker: number;
   /** Negative if it is behind. */
@@ -44,6 +51,7 @@ export interface Outlook {
   readonly hasHiddenGroups: boolean;
   /** By the time left. */
   readonly expiringCertificates: readonly ExpiringCertificate[];
+  readonly unusableCertificates: readonly UnusableCertificate[];
   readonly wrongClocks: readonly WrongClock[];
   /** The brokers for which each part is missing or incomplete. */
   readonly unchecked: Readonly<Record<'retention' | 'certificates' | 'clocks', readonly number[]>>;
@@ -54,6 +62,7 @@ export interface OutlookReport {
   readonly broker: number;
   readonly retention?: ResponseOf<typeof describeRetentionRisks>;
   readonly certificates?: ResponseOf<typeof describeCertificates>['certificates'];
+  readonly unusable?: ResponseOf<typeof describeCertificates>['unusable'];
   readonly clocks?: ResponseOf<typeof describeClocks>['clocks'];
 }
 
@@ -71,7 +80,8 @@ export async function readOutlookReport(
     const described = await ask(describeCertificates);
     // An earlier version logs every request that it does not know, so it gets only one.
     if (described === undefined) return report;
-    if (described.errorCode === 0) report = { ...report, certificates: described.certificates };
+    if (described.errorCode === 0)
+      report = { ...report, certificates: described.certificates, unusable: described.unusable };
     const compared = await ask(describeClocks);
     if (compared?.errorCode === 0) report = { ...report, clocks: compared.clocks };
   }
@@ -88,6 +98,12 @@ export function mergeOutlookReports(given: readonly OutlookReport[]): Outlook {
     retentionRisks: mergeRetentionRisks(reports.flatMap(({ retention }) => retention?.risks ?? [])),
     hasHiddenGroups: reports.some(({ retention }) => retention?.hasHidden === true),
     expiringCertificates: mergeCertificates(reports),
+    unusableCertificates: reports.flatMap(({ broker, unusable = [] }) =>
+      Array.from(
+        Map.groupBy(unusable, ({ reason }) => reason),
+        ([reason, same]) => ({ broker, listeners: same.map(({ listener }) => listener).sort(), reason }),
+      ),
+    ),
     wrongClocks: Array.from(clocks, ([broker, aheadMs]) => ({ broker, aheadMs }))
       .filter(({ aheadMs }) => Math.abs(aheadMs) > toleratedClockMs)
       .sort((one, other) => one.broker - other.broker),

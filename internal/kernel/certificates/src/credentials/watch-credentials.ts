@@ -25,6 +25,8 @@ const intervalMs = 2000;
 /** Credentials from files that may change. */
 export interface WatchedCredentials {
   readonly current: StoredCredentials;
+  /** Why the files cannot be used, as long as earlier credentials stay in use. */
+  readonly problem: string | undefined;
   close(): void;
 }
 
@@ -36,6 +38,7 @@ export async function watchCredentials(sources: CredentialSources, ports: WatchP
 }
 
 class CredentialWatch implements WatchedCredentials {
+  problem: string | undefined;
   readonly #sources: CredentialSources;
   readonly #paths: readonly string[];
   readonly #ports: WatchPorts;
@@ -82,12 +85,15 @@ class CredentialWatch implements WatchedCredentials {
     this.#digest = digest;
     try {
       const next = await this.#load(files);
+      this.problem = undefined;
       // A damaged file may have been restored.
       if (this.#isClosed || isSame(next, this.current)) return;
       this.#ports.onRenewed(next);
       this.#current = next;
     } catch (thrown) {
-      if (!this.#isClosed) this.#ports.onBroken(thrown instanceof Error ? thrown : new Error(String(thrown)));
+      const error = thrown instanceof Error ? thrown : new Error(String(thrown));
+      this.problem = error.message;
+      if (!this.#isClosed) this.#ports.onBroken(error);
     }
   }
 

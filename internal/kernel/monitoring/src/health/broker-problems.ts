@@ -94,7 +94,11 @@ function explainSymptom(
     case 'network':
       return { part: 'its network', check: 'Check its network interface for packet loss and saturation.' };
     case 'link':
-      return { part: `its link to broker ${peerId}`, check: 'Check the route and the firewall between the two.' };
+      return {
+        part: `its link to broker ${peerId}`,
+        check:
+          "Check the route and the firewall between the two. With TLS, check that each trusts the other's certificate.",
+      };
   }
 }
 

@@ -18,19 +18,23 @@ export interface CertificateMeters {
    * @param listener - such as `peer`
    * @param firstCa - returns the listener's CA that expires first
    * @param lapsedCas - returns its expired CAs for clients; called after `firstCa`, which notices an expiry
+   * @param problem - returns why its files cannot be used
    */
   use(
     listener: string,
     certificate: Validity,
     firstCa: () => Validity | undefined,
     lapsedCas?: () => readonly Validity[],
+    problem?: () => string | undefined,
   ): void;
   list(): readonly UsedCertificate[];
+  readonly problems: ReadonlyMap<string, () => string | undefined>;
   readonly families: readonly MetricFamily[];
 }
 
 export function createCertificateMeters(): CertificateMeters {
   const listeners = new Map<string, () => readonly UsedCertificate[]>();
+  const problems = new Map<string, () => string | undefined>();
   const list = (): readonly UsedCertificate[] => [...listeners.values()].flatMap((read) => read());
   const samples = (ofCas: boolean) =>
     Array.from(
@@ -44,7 +48,8 @@ export function createCertificateMeters(): CertificateMeters {
       }),
     );
   return {
-    use(listener, certificate, firstCa, lapsedCas = () => []) {
+    use(listener, certificate, firstCa, lapsedCas = () => [], problem = () => undefined) {
+      problems.set(listener, problem);
       const own = { listener, isCa: false, mayBeUnused: false, ...certificate };
       listeners.set(listener, () => {
         const ca = firstCa();
@@ -53,6 +58,7 @@ export function createCertificateMeters(): CertificateMeters {
       });
     },
     list,
+    problems,
     families: [
       declareMetric({
         type: 'gauge',

@@ -11,6 +11,7 @@ import { findRetentionRisks } from './retention-risks.ts';
 export { forecastPositions } from './forecast-retention.ts';
 export { findRetentionRisks };
 
+const maxReasonLength = 500;
 const denied = errorCode('CLUSTER_AUTHORIZATION_FAILED');
 
 export async function listRetentionRisks(
@@ -42,10 +43,14 @@ export function listCertificates(
   client: RequestContext,
 ): ResponseInputOf<typeof describeCertificates> {
   if (!authorizer.allows(client, 'describe', 'cluster', clusterResource))
-    return { errorCode: denied, certificates: [] };
+    return { errorCode: denied, certificates: [], unusable: [] };
   const nowMs = Math.floor(clusterClock.wallTimeMs());
   const certificates = meters.list().map((each) => ({ ...each, leftMs: each.validUntilMs - nowMs }));
-  return { errorCode: errorCode('NONE'), certificates };
+  const unusable = [...meters.problems].flatMap(([listener, problem]) => {
+    const reason = problem()?.slice(0, maxReasonLength);
+    return reason === undefined ? [] : { listener, reason };
+  });
+  return { errorCode: errorCode('NONE'), certificates, unusable };
 }
 
 export function listClocks(

@@ -3,6 +3,7 @@ import {
   explainCertificate,
   explainRetentionRisk,
   explainUnchecked,
+  explainUnusableCertificate,
   explainWrongClock,
   hasExpired,
   mergeOutlookReports,
@@ -39,10 +40,10 @@ export async function readOutlook(
     if (status !== 'fenced') return [];
     // A fenced broker is usually down, but it may be running with an expired certificate for its peers.
     const limits = { groups: false, timeoutMs: fencedTimeoutOf(connection) };
-    const { certificates } = await readReport(connection, { id, address }, limits);
+    const { certificates, unusable = [] } = await readReport(connection, { id, address }, limits);
     return certificates === undefined
       ? []
-      : [{ broker: id, certificates, retention: { isComplete: true, hasHidden: false, risks: [] } }];
+      : [{ broker: id, certificates, unusable, retention: { isComplete: true, hasHidden: false, risks: [] } }];
   });
   return mergeOutlookReports((await Promise.all(reports)).flat());
 }
@@ -66,7 +67,7 @@ async function readReport(
 }
 
 export function formatOutlook(outlook: Outlook): string {
-  const { retentionRisks, expiringCertificates, wrongClocks } = outlook;
+  const { retentionRisks, expiringCertificates, unusableCertificates, wrongClocks } = outlook;
   const risks = retentionRisks.slice(0, shownGroups).map((risk) => {
     const code: WarningCode = risk.maxLostRecords > 0 ? 'SB_GROUP_LOST_RECORDS' : 'SB_GROUP_NEAR_RETENTION';
     return { ...explainRetentionRisk(risk), code };
@@ -82,6 +83,9 @@ export function formatOutlook(outlook: Outlook): string {
     risks.length > 0 ? `See ${manualPage('guides/monitoring')}\n` : '',
     outlook.hasHiddenGroups ? 'not checked: the retention of groups and topics that this user may not describe\n' : '',
     formatWarnings(certificates),
+    formatWarnings(
+      unusableCertificates.map((each) => ({ ...explainUnusableCertificate(each), code: 'SB_CERTIFICATE_UNUSABLE' })),
+    ),
     formatWarnings(wrongClocks.map((clock) => ({ ...explainWrongClock(clock), code: 'SB_CLOCK_WRONG' }))),
     ...explainUnchecked(outlook).map(
       ({ subject, brokers, reason }) => `not checked on ${brokers}: ${subject}. ${reason}\n`,

@@ -5,6 +5,7 @@ import {
   explainCertificate,
   explainRetentionRisk,
   explainUnchecked,
+  explainUnusableCertificate,
   explainWrongClock,
   mergeOutlookReports,
   type Outlook,
@@ -36,7 +37,7 @@ export async function readOutlook(cluster: ClusterClient, mayDescribeCluster: bo
 
 /** Only an expired certificate changes the status. */
 export function assessOutlook(findings: Findings, outlook: Outlook): void {
-  const { retentionRisks, expiringCertificates, wrongClocks } = outlook;
+  const { retentionRisks, expiringCertificates, unusableCertificates, wrongClocks } = outlook;
   for (const risk of retentionRisks.slice(0, shownGroups))
     findings.addRisk({ ...asFinding(explainRetentionRisk(risk)), section: 'groups' });
   if (retentionRisks.length > shownGroups) {
@@ -52,6 +53,7 @@ export function assessOutlook(findings: Findings, outlook: Outlook): void {
     if (breaksConnections(certificate)) findings.add('critical', finding);
     else findings.addRisk(finding);
   }
+  for (const files of unusableCertificates) findings.addRisk(asFinding(explainUnusableCertificate(files)));
   for (const clock of wrongClocks) findings.addRisk(asFinding(explainWrongClock(clock)));
   for (const { subject, brokers, reason } of explainUnchecked(outlook))
     findings.addUnknown(capitalized(subject), `Not checked on ${brokers}. ${reason}`);

@@ -10,6 +10,7 @@ import {
   readWholeFile,
   toError,
 } from '@streambus/runtime';
+import { intactCertificatesIn } from './holders.ts';
 import {
   type ClusterStart,
   clientProperties,
@@ -48,6 +49,10 @@ export const fileNames = {
 
 const holderFile = /^(?:broker|client)\.pem$/;
 
+function holderFileOf(name: string): string {
+  return /^broker-\d+$/.test(name) ? fileNames.certificate : 'client.pem';
+}
+
 /** The files of a CA. */
 export function caFiles({ certificate, privateKey }: CertificateAuthority): readonly CertificateFile[] {
   return [
@@ -58,9 +63,8 @@ export function caFiles({ certificate, privateKey }: CertificateAuthority): read
 
 /** The files of a broker or client: key and certificate are one file, so that they are replaced together. */
 export function holderFiles(name: string, issued: IssuedCertificate): readonly CertificateFile[] {
-  const own = /^broker-\d+$/.test(name) ? fileNames.certificate : 'client.pem';
   return [
-    { path: `${name}/${own}`, content: issued.privateKey + issued.certificate, isSecret: true },
+    { path: `${name}/${holderFileOf(name)}`, content: issued.privateKey + issued.certificate, isSecret: true },
     trustFile(name, { certificate: issued.authorities }),
   ];
 }
@@ -98,6 +102,13 @@ export class CertificateDirectory {
     }
   }
 
+  /** The certificate of a broker or client; undefined if it has none, or its file is damaged. */
+  async certificateOf(name: string): Promise<X509Certificate | undefined> {
+    const path = `${name}/${holderFileOf(name)}`;
+    const all = (await this.has(path)) ? intactCertificatesIn(await this.#read(path)) : [];
+    return all.find(({ ca }) => !ca) ?? all[0];
+  }
+
   /** Lists the CA first, then brokers and clients by name. @throws CliError when the directory cannot be read */
   async list(): Promise<readonly StoredCertificate[]> {
     const ca = await this.#certificate('authority', fileNames.ca);
@@ -125,6 +136,12 @@ export class CertificateDirectory {
   clientFile(name: string, brokers: readonly PlannedBroker[]): CertificateFile {
     const content = clientProperties(resolve(this.path, name), brokers);
     return { path: `${name}/client.properties`, content, isSecret: false };
+  }
+
+  /** The CAs that a broker or client trusts, in PEM form; undefined if it has no truststore here. */
+  async truststoreOf(name: string): Promise<string | undefined> {
+    const path = `${name}/${fileNames.ca}`;
+    return (await this.has(path)) ? this.#read(path) : undefined;
   }
 
   async has(path: string): Promise<boolean> {
@@ -185,7 +202,9 @@ export class CertificateDirectory {
   async #certificate(name: string, path: string): Promise<StoredCertificate> {
     const text = await this.#read(path);
     try {
-      return { name, certificate: new X509Certificate(text) };
+      // A file from another CA may begin with the certificate of that CA.
+      const own = name === 'authority' ? undefined : intactCertificatesIn(text).find(({ ca }) => !ca);
+      return { name, certificate: own ?? new X509Certificate(text) };
     } catch {
       throw new CliError('CLI_FAILED', `${this.path}/${path} has no certificate in PEM form`);
     }

@@ -1,5 +1,5 @@
 import type { X509Certificate } from 'node:crypto';
-import type { CertificateOptions } from '@streambus/certificates';
+import { type CertificateOptions, certificatesIn } from '@streambus/certificates';
 import { CliError } from '@streambus/cli';
 import { parseSocketAddress } from '@streambus/settings';
 
@@ -55,6 +55,15 @@ export function brokerCertificate({ id, hosts }: BrokerHolder): Holder {
 /** Kafka calls the principal of this certificate `User:CN=NAME`. */
 export function clientCertificate(name: string): Holder {
   return { name, content: { subject: name, names: [], roles: ['client'] } };
+}
+
+/** Returns no certificates for a damaged file, which must not prevent its own replacement. */
+export function intactCertificatesIn(pem = ''): readonly X509Certificate[] {
+  try {
+    return certificatesIn(pem);
+  } catch {
+    return [];
+  }
 }
 
 /** Node writes `DNS:broker-1, IP Address:10.0.0.1`, and IPv6 addresses in full. */

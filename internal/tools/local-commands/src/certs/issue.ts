@@ -12,8 +12,10 @@ const clockSkewMs = 60 * 60 * 1000;
 /** Replacing a CA touches every machine, so it is valid for longer than the certificates that it issues. */
 export const caDays = 3650;
 
+export const caName = 'StreamBus cluster';
+
 export function createClusterCa(nowMs: number): CertificateAuthority {
-  return createCa({ name: 'StreamBus cluster', validity: validFor(caDays, nowMs) });
+  return createCa({ name: caName, validity: validFor(caDays, nowMs) });
 }
 
 export function issueFor(

@@ -9,7 +9,7 @@ import {
   warn,
 } from '@streambus/cli';
 import { maxLocalBrokers } from '@streambus/supervisor';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import {
   brokerFile,
   CertificateDirectory,
@@ -19,6 +19,7 @@ import {
   holderFiles,
   trustFile,
 } from '../certs/certificate-directory.ts';
+import { keepForeignCas, refuseForeign } from '../certs/foreign.ts';
 import {
   type BrokerHolder,
   brokerCertificate,
@@ -53,11 +54,17 @@ interface HolderOptions extends DirectoryOptions {
   readonly broker?: readonly BrokerHolder[];
   readonly client?: readonly string[];
   readonly days: number;
+}
+
+interface AddOptions extends HolderOptions {
   readonly replace?: true;
+  readonly certificates: boolean;
+  readonly ignoreOtherCa?: true;
 }
 
 interface RenewOptions extends DirectoryOptions {
   readonly authority?: true;
+  readonly ignoreOtherCa?: true;
   readonly days: number;
 }
 
@@ -103,19 +110,84 @@ function defineAdd(command: Command, context: CliContext): void {
     'create certificates for additional brokers and clients; a broker gets the settings of the first one',
   );
   addHolderOptions(command);
-  command.option('--replace', 'replace the certificates that these brokers and clients have');
+  command
+    .option('--replace', 'replace the certificates that these brokers and clients have')
+    .addOption(
+      new Option('--no-certificates', "write a broker's other files, for a certificate from your own CA").conflicts([
+        'client',
+        'replace',
+        'ignoreOtherCa',
+      ]),
+    );
+  addOtherCaOption(command);
   addDirectoryOptions(command);
-  command.action(async ({ broker = [], client = [], ...options }: HolderOptions) => {
-    const holders = holdersOf(broker, client);
-    if (holders.length === 0) throw new CliError('CLI_USAGE', 'nothing to add; allowed: --broker, --client');
+  command.action(async ({ broker = [], client = [], ...options }: AddOptions) => {
+    if (holdersOf(broker, client).length === 0)
+      throw new CliError('CLI_USAGE', 'nothing to add; allowed: --broker, --client');
     const directory = new CertificateDirectory(options.dir, context.disk);
-    const ca = await directory.readCa();
-    const files = issueFor(holders, ca, options.days, context.clock.wallTimeMs());
-    if (options.replace === true) await directory.replace(files);
-    else await directory.create([...files, ...(await settingsFor(directory, broker, client))]);
-    warnIfShortened(context, ca, options.days);
+    if (options.certificates) await add(directory, { broker, client, ...options }, context);
+    else await addWithoutCertificates(directory, broker, context);
     await printDirectory(directory, options, context);
   });
+}
+
+async function add(
+  directory: CertificateDirectory,
+  { broker = [], client = [], days, replace, ignoreOtherCa }: AddOptions,
+  context: CliContext,
+): Promise<void> {
+  const holders = holdersOf(broker, client);
+  const ca = await directory.readCa();
+  const files = issueFor(holders, ca, days, context.clock.wallTimeMs());
+  if (replace === true) {
+    const names = holders.map(({ name }) => name);
+    await directory.replace(ignoreOtherCa ? files : await sparingForeign(directory, names, files, ca));
+  } else {
+    const [first] = broker.length === 0 || ignoreOtherCa ? [] : await directory.brokers();
+    const advice =
+      'add --no-certificates, and get the certificate from that CA; or --ignore-other-ca, if all brokers trust both';
+    if (first !== undefined) await refuseForeign(directory, [`broker-${first.id}`], ca, advice);
+    await directory.create([...files, ...(await settingsFor(directory, broker, client))]);
+  }
+  warnIfShortened(context, ca, days);
+}
+
+/** The new brokers trust the CAs that the first one trusts. This needs no key of a CA. */
+async function addWithoutCertificates(
+  directory: CertificateDirectory,
+  brokers: readonly BrokerHolder[],
+  { stderr }: CliContext,
+): Promise<void> {
+  // This fails for a directory that is not one of this command.
+  await directory.list();
+  const [first] = await directory.brokers();
+  const certificate = first && (await directory.truststoreOf(`broker-${first.id}`));
+  if (certificate === undefined)
+    throw new CliError(
+      'CLI_FAILED',
+      `${directory.path} has no broker whose settings and ${fileNames.ca} can be copied`,
+    );
+  const truststores = brokers.map(({ id }) => trustFile(`broker-${id}`, { certificate }));
+  await directory.create([...truststores, ...(await settingsFor(directory, brokers, []))]);
+  for (const { id, hosts } of brokers) {
+    const needs = `the names ${hosts.join(', ')} and node-${id}, and the extended key usages serverAuth and clientAuth`;
+    stderr.write(
+      `Put the key and the certificate in ${directory.path}/broker-${id}/${fileNames.certificate}. It needs ${needs}.\n`,
+    );
+  }
+}
+
+/** Returns the files with the foreign CAs of their truststores. @throws CliError if they would replace a foreign certificate */
+async function sparingForeign(
+  directory: CertificateDirectory,
+  names: readonly string[],
+  files: readonly CertificateFile[],
+  ca: CertificateAuthority,
+): Promise<readonly CertificateFile[]> {
+  const advice =
+    'get the new certificate from that CA, and name only the others here; --ignore-other-ca overwrites its key, certificate and truststore';
+  await refuseForeign(directory, names, ca, advice);
+  return keepForeignCas(directory, files, ca);
 }
 
 /** The configuration files of clients, and of brokers that join the present ones. */
@@ -145,6 +217,7 @@ function defineRenew(command: Command, context: CliContext): void {
     .description('replace certificates by new ones with the same names')
     .argument('[NAME...]', 'such as broker-1 or billing (default: all)')
     .option('--authority', 'renew the CA certificate too; its key stays the same');
+  addOtherCaOption(command);
   addDaysOption(command);
   addDirectoryOptions(command);
   command.action(async (names: readonly string[], options: RenewOptions) => {
@@ -176,6 +249,10 @@ function addHolderOptions(command: Command): void {
   addDaysOption(command);
 }
 
+function addOtherCaOption(command: Command): void {
+  command.option('--ignore-other-ca', "use this directory's CA even where certificates are from another CA");
+}
+
 function addDaysOption(command: Command): void {
   command.option('--days <N>', 'how long the certificates are valid', countOption(1, 36_500), 365);
 }
@@ -196,7 +273,7 @@ function holdersOf(brokers: readonly BrokerHolder[], clients: readonly string[])
 async function renew(
   directory: CertificateDirectory,
   names: readonly string[],
-  { authority: renewsCa, days }: RenewOptions,
+  { authority: renewsCa, days, ignoreOtherCa }: RenewOptions,
   context: CliContext,
 ): Promise<void> {
   const nowMs = context.clock.wallTimeMs();
@@ -206,18 +283,23 @@ async function renew(
     const known = holders.map(({ name }) => name).join(', ') || 'none';
     throw new CliError('CLI_USAGE', `${directory.path} has no certificate of ${unknown}; allowed: ${known}`);
   }
-  let ca = await directory.readCa();
-  if (renewsCa === true) {
-    ca = ca.renewOwn(validFor(caDays, nowMs));
-    await directory.replace([...caFiles(ca), ...holders.map(({ name }) => trustFile(name, ca))]);
-    const ofPrometheus = trustFile(fileNames.prometheus, ca);
-    if (await directory.has(ofPrometheus.path)) await directory.replace([ofPrometheus]);
-  }
+  const present = await directory.readCa();
+  const ca = renewsCa === true ? present.renewOwn(validFor(caDays, nowMs)) : present;
   const validity = validFor(days, nowMs, endOf(ca, nowMs));
   const chosen = names.length === 0 ? holders : holders.filter(({ name }) => names.includes(name));
-  for (const { name, certificate } of chosen) {
-    await directory.replace(holderFiles(name, ca.renew(certificate, validity)));
+  const renewed = chosen.flatMap(({ name, certificate }) => holderFiles(name, ca.renew(certificate, validity)));
+  const chosenNames = chosen.map(({ name }) => name);
+  const files = ignoreOtherCa ? renewed : await sparingForeign(directory, chosenNames, renewed, ca);
+  if (renewsCa === true) {
+    const trusting = holders.map(({ name }) => name);
+    if ((await directory.truststoreOf(fileNames.prometheus)) !== undefined) trusting.push(fileNames.prometheus);
+    const truststores = trusting.map((name) => trustFile(name, ca));
+    await directory.replace([
+      ...caFiles(ca),
+      ...(ignoreOtherCa ? truststores : await keepForeignCas(directory, truststores, ca)),
+    ]);
   }
+  await directory.replace(files);
   if (chosen.length > 0) warnIfShortened(context, ca, days);
 }
 

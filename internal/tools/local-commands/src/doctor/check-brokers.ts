@@ -1,4 +1,10 @@
-import { breaksConnections, explainCertificate, explainUnchecked, explainWrongClock } from '@streambus/broker-api';
+import {
+  breaksConnections,
+  explainCertificate,
+  explainUnchecked,
+  explainUnusableCertificate,
+  explainWrongClock,
+} from '@streambus/broker-api';
 import {
   type CliContext,
   createTransport,
@@ -23,6 +29,9 @@ export async function checkBrokers(
       const { summary, remedy } = explainCertificate(certificate);
       return (breaksConnections(certificate) ? problem : warning)('certificates', summary, remedy);
     });
+    const unusable = outlook.unusableCertificates
+      .map(explainUnusableCertificate)
+      .map(({ summary, remedy }) => warning('certificates', summary, remedy));
     const clocks = outlook.wrongClocks
       .map(explainWrongClock)
       .map(({ summary, remedy }) => warning('clock', summary, remedy));
@@ -32,7 +41,7 @@ export async function checkBrokers(
         const message = `not checked on ${names}. ${reason}`;
         return { check: part === 'clocks' ? 'clock' : part, status: 'skipped', message };
       });
-    return [...certificates, ...clocks, ...skipped];
+    return [...certificates, ...unusable, ...clocks, ...skipped];
   } catch (thrown) {
     rethrowProgrammingError(thrown);
     const status = isCausedByExpiry(thrown) ? 'problem' : 'skipped';

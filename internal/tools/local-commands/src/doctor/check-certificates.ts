@@ -6,12 +6,15 @@ import {
   loadCredentials,
   type StoredCredentials,
 } from '@streambus/certificates';
-import { type Clock, type Disk, manualPage, readWholeFile, toError } from '@streambus/runtime';
+import { certificateNames } from '@streambus/cluster';
+import { type Clock, type Disk, manualPage, readWholeFile, type TlsCredentials, toError } from '@streambus/runtime';
+import { createNodeTls } from '@streambus/runtime/node';
 import {
   type BrokerConfig,
   clientListenersOf,
   type ListenerTls,
   peerAdvertiseOf,
+  peerListenOf,
   storesOf,
   tlsOfAdmin,
   tlsOfListener,
@@ -25,6 +28,8 @@ const warnBeforeMs = 30 * dayMs;
 /** Every broker and client has to get a new CA, which takes longer. */
 const authorityWarnBeforeMs = 60 * dayMs;
 const check = 'certificates';
+/** The extended key usage `serverAuth` (RFC 5280 section 4.2.1.12). */
+const serverAuth = '1.3.6.1.5.5.7.3.1';
 
 interface Place {
   /** Such as `listener OUTSIDE`. */
@@ -52,7 +57,7 @@ export async function checkCertificates(
         const nowMs = clock.wallTimeMs();
         return [
           ...checkCredentials(place, credentials, nowMs),
-          ...(await checkPeerTrust(place, credentials)),
+          ...(place.isPeer ? await checkPeer(place, credentials, config) : checkServerRole(place, credentials)),
           ...checkAuthority(place, credentials, nowMs),
           ...checkLapsedAuthorities(place, credentials, nowMs),
         ];
@@ -118,17 +123,54 @@ function checkCredentials({ name, host }: Place, credentials: StoredCredentials,
   return findings.length > 0 ? findings : [ok(check, `${name}: valid until ${until}`)];
 }
 
-/** Finds what only OpenSSL knows, such as name constraints. Validity has its own findings. */
-async function checkPeerTrust(
-  { name, isPeer }: Place,
+function checkServerRole({ name }: Place, { certificate }: StoredCredentials): readonly Finding[] {
+  const usages: readonly string[] | undefined = certificatesIn(certificate)[0]?.keyUsage;
+  if (usages === undefined || usages.includes(serverAuth)) return [];
+  const text = `${name}: clients that verify this certificate refuse it, because it is not for server authentication`;
+  return [warning(check, text, 'request one with the extended key usage serverAuth')];
+}
+
+/** Finds what stops the broker at its start, or makes other brokers refuse it. Validity has its own findings. */
+async function checkPeer(
+  { name }: Place,
   { authorities, ...own }: StoredCredentials,
+  config: BrokerConfig,
 ): Promise<readonly Finding[]> {
-  if (isPeer !== true || authorities === undefined) return [];
-  const code = await tryHandshake({ ...own, authorities });
+  if (authorities === undefined) return [];
+  const credentials = { ...own, authorities };
+  const isListening = peerListenOf(config) !== undefined;
+  const flaws = findStartFlaws(credentials, config.nodeId);
+  if (isListening && flaws.length > 0)
+    return flaws.map(([flaw, advice]) => problem(check, `${name}: the broker cannot start: ${flaw}`, advice));
+  // The handshake finds what only OpenSSL knows, such as name constraints.
+  const code = await tryHandshake(credentials);
   if (code === undefined || code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID') return [];
   const text = `${name}: brokers with this truststore refuse this certificate (${code})`;
   const advice = `the truststore needs a valid CA of its chain, which allows its names, and both client and server authentication; see ${manualPage('reference/security')}`;
-  return [warning(check, text, advice)];
+  // A broker that does not trust its own CA may still be trusted by the others.
+  const isCertain = isComplete(certificatesIn(own.certificate), certificatesIn(authorities));
+  const hasPeers = config.join !== undefined || (config.peers?.length ?? 0) > 1;
+  return [(isCertain && hasPeers ? problem : warning)(check, text, advice)];
+}
+
+/** What the transport demands of its own certificate, each with a remedy. */
+function findStartFlaws(credentials: TlsCredentials, nodeId: number): readonly (readonly [string, string])[] {
+  const { names, roles } = createNodeTls().checkCredentials(credentials);
+  const allowed = certificateNames(nodeId);
+  const flaws: [string, string][] = [];
+  if (!allowed.some((each) => names.includes(each))) {
+    flaws.push([
+      `its certificate lacks the name of this broker; it has: ${names.join(', ') || 'none'}`,
+      `request one with the subject alternative name ${allowed.join(' or ')}`,
+    ]);
+  }
+  if (roles.length < 2) {
+    flaws.push([
+      `its certificate has to serve as client and as server, but its extended key usage allows: ${roles.join() || 'neither'}`,
+      'request one with both serverAuth and clientAuth',
+    ]);
+  }
+  return flaws;
 }
 
 function checkAuthority({ name }: Place, credentials: StoredCredentials, nowMs: number): readonly Finding[] {

@@ -3,10 +3,12 @@ import type { X509Certificate } from 'node:crypto';
 import { posix } from 'node:path';
 import { certificatesIn } from '@streambus/certificates';
 import { CliError } from '@streambus/cli';
+import { certificateNames } from '@streambus/cluster';
 import { idForOutside } from '@streambus/metadata';
 import { type Disk, makeDurableDirectory } from '@streambus/runtime';
 import { type BrokerConfig, formatSocketAddress, peerAdvertiseOf } from '@streambus/settings';
 import { fileNames } from '../certs/certificate-directory.ts';
+import { intactCertificatesIn } from '../certs/holders.ts';
 import { namesInputFile } from '../serve/config-options.ts';
 import { parseHost } from './addresses.ts';
 import {
@@ -41,9 +43,12 @@ export interface BrokerFiles {
   readonly files: readonly BrokerFile[];
   /** Whether this broker was installed here before. */
   readonly isInstalled: boolean;
+  /** The issuer of the certificate, if it replaces one of another issuer. */
+  readonly newIssuer: string | undefined;
 }
 
 const pathOf = (name: string): string => `${configDirectory}/${name}`;
+const certificatesOf = (content: Buffer): readonly X509Certificate[] => certificatesIn(content.toString());
 const configOf = (path: string, content: Buffer): BrokerConfig => resolveSettings(path, content.toString()).config;
 const parseSettings = (content: Buffer): Readonly<Record<string, unknown>> => JSON.parse(content.toString().trim());
 
@@ -99,7 +104,9 @@ export async function readBrokerFiles(source: string, options: InstallOptions, d
   }
   checkFiles(files, options);
   const { config } = resolveSettings(pathOf(settings.name), text, origins);
-  return { id, config, certificate: readCertificate(id, own, ca), files, isInstalled: present !== undefined };
+  const certificate = readCertificate(config.nodeId, own, ca);
+  const newIssuer = findNewIssuer(certificate, own);
+  return { id, config, certificate, files, isInstalled: present !== undefined, newIssuer };
 }
 
 /** @throws CliError if the machine has the files of another broker or cluster */
@@ -112,11 +119,11 @@ async function readInstalledSettings(
   const settings = await readIfPresent(disk, pathOf(fileNames.settings));
   const installedCa = await readIfPresent(disk, pathOf(fileNames.ca));
   const remedy = `to give up the installed broker, stop it, and move ${configDirectory} and its data directory away`;
-  if (installedCa !== undefined) {
-    // A renewed CA has another certificate and the same key.
-    const keys = certificatesIn(installedCa.toString()).map(({ publicKey }) => publicKey);
-    if (!certificatesIn(ca.toString()).some(({ publicKey }) => keys.some((key) => key.equals(publicKey))))
-      throw refusal(`${source} belongs to another cluster than ${configDirectory}: their CAs differ; ${remedy}`);
+  if (installedCa !== undefined && !(await haveCommonCa(source, ca, installedCa, disk))) {
+    const change = `to change the CA, first install an ${fileNames.ca} with both`;
+    throw refusal(
+      `${source} belongs to another cluster than ${configDirectory}: their CAs differ; ${change}; ${remedy}`,
+    );
   }
   const isManual =
     settings === undefined ? (await disk.stat(pathOf('server.properties'))) !== undefined : installedCa === undefined;
@@ -127,6 +134,20 @@ async function readInstalledSettings(
   throw refusal(
     `${source} is the directory of broker ${id}, but this machine has broker ${idForOutside(config.nodeId)}`,
   );
+}
+
+/** Whether two truststores share a CA, or one has the root and the other an intermediate CA of a broker's certificate. */
+async function haveCommonCa(source: string, ca: Buffer, installedCa: Buffer, disk: Disk): Promise<boolean> {
+  const [offered, installed] = [certificatesOf(ca), certificatesOf(installedCa)];
+  // A renewed CA has another certificate and the same key.
+  if (offered.some((one) => installed.some(({ publicKey }) => publicKey.equals(one.publicKey)))) return true;
+  for (const directory of [configDirectory, source]) {
+    const own = intactCertificatesIn((await readIfPresent(disk, `${directory}/${fileNames.certificate}`))?.toString());
+    const isAdmitted = (each: X509Certificate): boolean =>
+      isIssuedBy(each, [...own, ...installed], offered) && isIssuedBy(each, [...own, ...offered], installed);
+    if (own.some((each) => !each.ca && isAdmitted(each))) return true;
+  }
+  return false;
 }
 
 function joinAddress({ join }: InstallOptions, config: BrokerConfig): string | undefined {
@@ -154,14 +175,37 @@ function checkFiles(files: readonly BrokerFile[], { replace = [] }: InstallOptio
     throw new CliError('CLI_USAGE', `--replace is ${unknown}; it must be one of ${names.join(', ')}`);
 }
 
-function readCertificate(id: number, own: BrokerFile, ca: BrokerFile): X509Certificate {
-  const chain = certificatesIn(own.content.toString());
-  const [certificate] = chain;
-  if (certificate?.checkHost(`node-${id}`) === undefined)
-    throw refusal(`${own.origin} is not a certificate of broker ${id}`);
-  if (certificatesIn(ca.content.toString()).some(({ publicKey }) => chain.at(-1)?.verify(publicKey)))
-    return certificate;
-  throw refusal(`${own.origin} belongs to another cluster: the CA in ${ca.origin} has not issued it`);
+/** The file may have the certificates of CAs too, in any order. */
+function readCertificate(nodeId: number, own: BrokerFile, ca: BrokerFile): X509Certificate {
+  const all = certificatesOf(own.content);
+  const names = certificateNames(nodeId);
+  const certificate = all.find((each) => names.some((name) => each.checkHost(name) !== undefined));
+  if (certificate === undefined) {
+    const need = `it needs the subject alternative name ${names.join(' or ')}`;
+    throw refusal(`${own.origin} is not a certificate of broker ${idForOutside(nodeId)}: ${need}`);
+  }
+  if (isIssuedBy(certificate, all, certificatesOf(ca.content))) return certificate;
+  throw refusal(
+    `${own.origin} belongs to another cluster, or lacks an intermediate certificate: the CA in ${ca.origin} has not issued it`,
+  );
+}
+
+/** Whether signatures lead from a certificate to a trusted CA, which need not be a root. */
+function isIssuedBy(
+  certificate: X509Certificate,
+  intermediates: readonly X509Certificate[],
+  trusted: readonly X509Certificate[],
+): boolean {
+  const hasSigned = ({ publicKey }: X509Certificate): boolean => certificate.verify(publicKey);
+  if (trusted.some(hasSigned)) return true;
+  const others = intermediates.filter((each) => each !== certificate);
+  return others.some((issuer) => hasSigned(issuer) && isIssuedBy(issuer, others, trusted));
+}
+
+function findNewIssuer({ issuer }: X509Certificate, { installed }: BrokerFile): string | undefined {
+  const isKnown =
+    installed === undefined || intactCertificatesIn(installed.toString()).some((each) => each.issuer === issuer);
+  return isKnown ? undefined : issuer.replaceAll('\n', ', ');
 }
 
 /** The files belong to root, so that the broker can read its configuration but not change it. */

@@ -47,6 +47,12 @@ export async function installMachine(
       : planStart(broker.config, { isActive, isUnitKept: unit.change === 'none' }, options, context)),
   ];
   print(`Plan for broker ${broker.id}:`, ...steps.map(({ description }) => `  ${description}`), '');
+  if (broker.newIssuer !== undefined)
+    print(
+      `The new certificate is from another CA, "${broker.newIssuer}". Every other broker and every client must trust it:`,
+      'open connections stay, so one that does not fails only when it reconnects.',
+      '',
+    );
   if (options.dryRun) return print(...describeKept(broker), 'Nothing was changed (--dry-run).');
 
   for (const step of steps) await apply(step);

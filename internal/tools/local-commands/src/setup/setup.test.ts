@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { PassThrough } from 'node:stream';
+import { type CertificateAuthority, type CertificateRole, createCa } from '@streambus/certificates';
 import type { CliContext } from '@streambus/cli';
 import { clusterIdOf } from '@streambus/cluster';
 import { openObjectStore } from '@streambus/object-store';
@@ -148,7 +149,7 @@ async function install(options: Partial<InstallOptions> = {}, directory = '/c/br
 
 async function certs(line: string): Promise<void> {
   const command = new Command().exitOverride();
-  defineCerts(command, machine.context as unknown as CliContext);
+  defineCerts(command, { ...machine.context, stderr: machine.stdout } as unknown as CliContext);
   await command.parseAsync([...line.split(' '), '--dir', '/c'], { from: 'user' });
 }
 
@@ -620,5 +621,116 @@ describe('cluster install', () => {
     await init();
     machine.fails = (line) => line.includes('is-active');
     await expect(install()).rejects.toThrow('the broker has exited');
+  });
+});
+
+describe("a company's CA", () => {
+  const validity = { notBefore: new Date(Date.now() - 1e8), notAfter: new Date(Date.now() + 1e11) };
+  const root = createCa({ name: 'root', validity });
+  const issuing = root.createIntermediate({ name: 'issuing', validity });
+  const sibling = root.createIntermediate({ name: 'sibling', validity });
+  const replace = ['broker.pem', 'authority.pem'];
+
+  /** Returns the key, the certificate, and that of the issuing CA. */
+  function issue(name = 'node-1', roles: CertificateRole[] = ['client', 'server'], host = '10.0.0.1'): string[] {
+    const { privateKey, certificate } = issuing.issue({ subject: name, names: [name, host], roles, validity });
+    return [privateKey, certificate.replace(issuing.certificate, ''), issuing.certificate];
+  }
+
+  async function use(parts: readonly (string | undefined)[], ...trusted: CertificateAuthority[]): Promise<void> {
+    await write('/c/broker-1/broker.pem', parts.join(''));
+    await write('/c/broker-1/authority.pem', trusted.map(({ certificate }) => certificate).join(''));
+  }
+
+  it.each(['node-1', 'streambus-broker'])(
+    'installs a certificate of %s with any chain that a broker uses',
+    async (name) => {
+      await init();
+      const [secret, own, intermediate] = issue(name);
+      const chains = [
+        [own, intermediate],
+        [intermediate, own],
+        [own, intermediate, root.certificate],
+      ];
+      for (const chain of [[own], ...chains]) {
+        for (const trusted of chain.length > 1 ? [issuing, root] : [issuing]) {
+          await use([secret, ...chain], trusted);
+          expect(await install({ dryRun: true })).toContain('Plan for broker 1');
+        }
+        await use([secret, ...chain], sibling);
+        await expectRefusal(install, 'has not issued it');
+      }
+      await use([secret, own], root);
+      await expectRefusal(install, 'lacks an intermediate certificate');
+    },
+  );
+
+  it('moves an installed broker to it, and between its root and its intermediate CA', async () => {
+    await init();
+    await install();
+    const first = await read('/c/authority.pem');
+    await use(issue(), root);
+    await expectRefusal(() => install({ replace }), 'first install an authority.pem with both');
+    await write('/c/broker-1/authority.pem', first + root.certificate);
+    expect(await install({ replace })).toContain('from another CA, "CN=issuing". Every other broker');
+    for (const trusted of [root, issuing, root]) {
+      await use(issue(), trusted);
+      expect(await install({ replace })).not.toContain('another CA');
+      expect(await read('/etc/streambus/authority.pem')).toBe(trusted.certificate);
+    }
+    await use(issue(), sibling);
+    await expectRefusal(() => install({ replace }), 'their CAs differ');
+  });
+
+  it.each([
+    ['both serverAuth and clientAuth', issue('node-1', ['server'])],
+    ['both serverAuth and clientAuth', issue('node-1', ['client'])],
+    ['node-1 or streambus-broker', issue('broker.test')],
+    ['node-1 or streambus-broker', issue('NODE-1')],
+  ])('does not install a certificate with which the broker cannot start: %s', async (message, parts) => {
+    await init();
+    await use(issue(), root);
+    await install();
+    await use(parts, root);
+    await expectRefusal(() => install({ replace }), message);
+  });
+
+  it('replaces its certificates only when told to', async () => {
+    await init();
+    await use(issue(), root);
+    const company = await filesIn('/c/broker-1');
+    for (const line of ['renew', 'renew --authority', 'renew broker-1', 'add --broker 1=10.0.0.9 --replace'])
+      await expectRefusal(() => certs(line), 'the certificate of broker-1 is from "CN=issuing"');
+    await certs('renew broker-2 --authority');
+    expect(await filesIn('/c/broker-1')).toEqual(company);
+    await certs('renew --ignore-other-ca');
+    expect(await read('/c/broker-1/authority.pem')).toBe(await read('/c/authority.pem'));
+    expect(await install()).toContain('Broker 1');
+  });
+
+  it('keeps it in a truststore, and still replaces an earlier CA of "certs create"', async () => {
+    await init();
+    await init({ dir: '/next' });
+    await write('/c/broker-1/authority.pem', (await read('/c/authority.pem')) + root.certificate);
+    for (const name of ['authority.pem', 'authority.key']) await write(`/c/${name}`, await read(`/next/${name}`));
+    for (const line of ['renew', 'renew --authority', 'add --broker 1=10.0.0.1 --replace']) {
+      await certs(line);
+      expect(await read('/c/broker-1/authority.pem')).toBe((await read('/c/authority.pem')) + root.certificate);
+      expect(await install({ dryRun: true })).toContain('Plan for broker 1');
+    }
+  });
+
+  it('adds a broker without a certificate, and without the key of a CA', async () => {
+    await init(bucket);
+    await use(issue(), root);
+    await expectRefusal(() => certs('add --broker 4=10.0.0.4'), '--no-certificates');
+    await certs('add --broker 5=10.0.0.5 --ignore-other-ca');
+    await machine.disk.remove('/c/authority.key');
+    await certs('add --broker 4=10.0.0.4 --no-certificates');
+    machine.addresses = ['10.0.0.4'];
+    await expectRefusal(() => install({}, '/c/broker-4'), 'has no broker.pem');
+    await write('/c/broker-4/broker.pem', issue('node-4', undefined, '10.0.0.4').join(''));
+    await install({}, '/c/broker-4');
+    expect(await read('/etc/streambus/authority.pem')).toBe(root.certificate);
   });
 });
