@@ -11,7 +11,7 @@ import {
   skipMissing,
   startBrokerProcesses,
 } from '@streambus-testing/harness';
-import { expect, it, type TestContext } from 'vitest';
+import { expect, it, type TestContext, vi } from 'vitest';
 import { UpgradeLoad } from './support/upgrade-load.ts';
 
 /** The first release that demotes brokers. */
@@ -117,7 +117,8 @@ async function start(stack: AsyncDisposableStack, context: TestContext) {
 
   /** Takes the leaderships from a broker, and gives them back. */
   const move = async (id: number, action: 'drain' | 'demote'): Promise<void> => {
-    await command(action, `${id}`);
+    // On a busy machine, another broker may have been demoted meanwhile, which prevents this demotion.
+    await vi.waitFor(() => awaitBalance().then(() => command(action, `${id}`)), polling);
     await expect.poll(async () => (await partitions()).filter(({ leader }) => leader === id), polling).toEqual([]);
     if (action === 'demote') await awaitDemotion(id);
     await load.progress();
