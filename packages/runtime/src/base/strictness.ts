@@ -81,6 +81,7 @@ export const refusedFrom: Readonly<Record<WarningCode, true | StrictVersion>> = 
   SB_SCHEMA_LATEST_IS_LIVE: true,
   SB_SCHEMA_TOO_LARGE: true,
   SB_SCHEMA_WITHOUT_KEYWORDS: true,
+  SB_SHORTER_RETENTION: '0.5',
   SB_SUBJECT_KEPT: '0.5',
   SB_SUPERSEDED_JOB: true,
   SB_TABLE_ABORTED: true,

@@ -1,7 +1,7 @@
 import { BrokerError } from '@streambus/broker-api';
 import type { BrokerEndpoint, MetadataStore } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
-import type { SocketAddress } from '@streambus/runtime';
+import { isRefused, type SocketAddress } from '@streambus/runtime';
 import type { BrokerPorts } from '@streambus/settings';
 import { type BrokerConfig, formatPeerAddress, formatSocketAddress, type PeerAddress } from '@streambus/settings';
 import { type Asker, type Transport, TransportError } from '@streambus/transport';
@@ -11,20 +11,17 @@ import { BrokerAddresses } from './broker-addresses.ts';
 import { clusterIdOf } from './cluster-id.ts';
 import { findCluster, requestAdmission } from './join-client.ts';
 import { createJoinRequestSender, encodeJoinResponse, type Responder, type SendJoinRequest } from './join-protocol.ts';
+import { retentionOf } from './join-retention.ts';
 import { JoinServer } from './join-server.ts';
 import { type CheckedTransport, MembershipCheck } from './membership-check.ts';
-import { MembershipManager, type MembershipManagerDependencies } from './membership-manager.ts';
+import { MembershipManager } from './membership-manager.ts';
 import { maySpeakFor, type PeerSecurity } from './peer-security.ts';
 import { sharedMachineOf } from './shared-machine.ts';
 
 type MembershipPorts = Pick<BrokerPorts, 'clock' | 'logger' | 'network' | 'random'>;
 
 export interface ClusterMembershipOptions {
-  readonly config: Pick<
-    BrokerConfig,
-    'brokerMachine' | 'clusterId' | 'join' | 'joinStrictListeners' | 'listenInsecure' | 'nodeId' | 'peers'
-  > &
-    MembershipManagerDependencies['config'];
+  readonly config: BrokerConfig;
   readonly dataDirectory: Pick<DataDirectory, 'identity' | 'incarnations' | 'path' | 'saveIncarnation' | 'savePeers'>;
   /** Addresses of this broker. */
   readonly endpoints: readonly BrokerEndpoint[];
@@ -87,7 +84,9 @@ export class ClusterMembership {
     const further = machine === undefined ? others : [];
     const contacts = config.join === undefined ? others : [config.join, ...further];
     const dependencies = { ...this.#ports, send: this.#send, signal, waitStatus };
-    await requestAdmission(dataDirectory, endpoints, contacts, dependencies, machine);
+    const isStrict = isRefused('SB_SHORTER_RETENTION', config.configStrict);
+    const applicant = { machine, retention: retentionOf(config), isStrict };
+    await requestAdmission(dataDirectory, endpoints, contacts, dependencies, applicant);
   }
 
   /** Refuses `join` with the address of another cluster: a data directory belongs to one cluster forever. */
@@ -140,6 +139,7 @@ export class ClusterMembership {
       logger,
       isTrusted,
       requiresListeners,
+      own: { nodeId: config.nodeId, retention: retentionOf(config) },
     });
     this.#manager = new MembershipManager({ config, node, store, clock, random, logger });
     this.#manager.start();

@@ -14,7 +14,7 @@ import { formatSocketAddress } from '@streambus/settings';
 import type { DataDirectory, FoundCluster } from '../data-directory/data-directory.ts';
 import type { WaitReason } from '../diagnostics/missing-leader.ts';
 import type { WaitStatus } from '../diagnostics/wait-status.ts';
-import type { JoinRequest, JoinResponse, SendJoinRequest } from './join-protocol.ts';
+import type { Applicant, JoinRequest, JoinResponse, SendJoinRequest } from './join-protocol.ts';
 
 export interface JoinDependencies extends Pick<BrokerPorts, 'clock' | 'logger'> {
   readonly send: SendJoinRequest;
@@ -47,7 +47,6 @@ export async function findCluster(
 /**
  * Registers a new broker in its cluster. Calling it again has no effect.
  *
- * @param machine - the first broker on its machine, if that is another one
  * @throws BrokerError `BROKER_NOT_ADMITTED`
  */
 export async function requestAdmission(
@@ -55,7 +54,7 @@ export async function requestAdmission(
   endpoints: readonly BrokerEndpoint[],
   contacts: readonly SocketAddress[],
   dependencies: JoinDependencies,
-  machine?: number,
+  applicant: Applicant,
 ): Promise<void> {
   const { clusterId, recoveries, nodeId } = dataDirectory.identity;
   // Saved before the registration, so that a process that crashes after it can prove who it is.
@@ -70,7 +69,7 @@ export async function requestAdmission(
     endpoints,
     supportedFeatures,
     recovery: recoveries.at(-1),
-    ...(machine !== undefined && { machine }),
+    ...applicant,
   };
   const response = await sendWithRetries(contacts, request, dependencies);
   if (response.type === 'admitted') return;

@@ -3,6 +3,7 @@ import type { SocketAddress } from '@streambus/runtime';
 import type { BrokerPorts, PeerAddress } from '@streambus/settings';
 import { ask } from '@streambus/transport';
 import { isRecoveryId, type Recoveries } from '../data-directory/recoveries.ts';
+import type { Retention } from './join-retention.ts';
 import { flag, list, nodeId, number, object, oneOf, optional, type Shape, text } from './message-shape.ts';
 import type { PeerSecurity } from './peer-security.ts';
 
@@ -21,9 +22,18 @@ export type JoinRequest =
       readonly nodeId: number;
       /** Metadata levels that the sender supports; undefined from versions without them. */
       readonly supportedFeatures?: readonly SupportedFeature[];
-      /** The first broker on the sender's machine, if that is another one. */
-      readonly machine?: number;
-    } & RegisteredIdentity);
+    } & Applicant &
+      RegisteredIdentity);
+
+/** What a new broker tells of its settings. */
+export interface Applicant {
+  /** The first broker on its machine, if that is another one. */
+  readonly machine?: number | undefined;
+  /** Versions up to 0.4.0 do not send it. */
+  readonly retention?: Retention;
+  /** Whether its `config.strict` makes a shorter retention an error in a cluster of any size. */
+  readonly isStrict?: boolean;
+}
 
 /** Identity and addresses of a broker that may be registered. */
 export interface RegisteredIdentity {
@@ -82,6 +92,8 @@ const requestShape = oneOf({
     endpoints: list(endpoint, 1),
     supportedFeatures: optional(list(feature)),
     machine: optional(nodeId),
+    retention: optional(list(object({ key: text, value: text }))),
+    isStrict: optional(flag),
     recovery: optional(recovery),
   }),
 });

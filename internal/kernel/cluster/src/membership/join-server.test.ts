@@ -8,9 +8,11 @@ import {
 import { createLocalProposer } from '@streambus/metadata/testing';
 import type { RaftNodeStatus } from '@streambus/raft-node';
 import { createManualClock, createRecordingLogger, createSeededRandom } from '@streambus/runtime/testing';
+import { type BrokerConfig, makeBrokerConfig } from '@streambus/settings';
 import { describe, expect, it } from 'vitest';
 import { placeholderIncarnation } from '../session/placeholder.ts';
 import type { JoinRequest, JoinResponse } from './join-protocol.ts';
+import { compareRetention, retentionOf } from './join-retention.ts';
 import { JoinServer } from './join-server.ts';
 import { certificateNames, maySpeakFor, type PeerSecurity } from './peer-security.ts';
 
@@ -18,6 +20,10 @@ const endpoints = (port: number) => [
   { listener: 'kafka', host: 'h', port },
   { listener: 'peer', host: 'h', port: port + 1 },
 ];
+
+/** The retention of the members, with changes. */
+const retentionWith = (changes: Partial<BrokerConfig> = {}) =>
+  retentionOf(makeBrokerConfig({ logRetentionMs: -1, logCleanerMinCompactionLagMs: 1000, ...changes }));
 
 /** Answers join requests in a cluster whose brokers 1 and 2 are registered, and whose broker 3 votes and was never started. */
 async function setUp(security?: PeerSecurity, voters: readonly number[] = [1, 2, 3], requiresListeners = true) {
@@ -38,6 +44,7 @@ async function setUp(security?: PeerSecurity, voters: readonly number[] = [1, 2,
     addressOf: (id) => ({ host: 'configured', port: id }),
     logger,
     requiresListeners,
+    own: { nodeId: 1, retention: retentionWith() },
     isTrusted: (nodeId, sender) => maySpeakFor(nodeId, sender, security),
   });
   return {
@@ -147,6 +154,44 @@ describe('the join server', () => {
     const { ask } = await setUp(undefined, [1]);
     const secured = [...endpoints(40), { listener: 'SSL', host: 'h', port: 40 }];
     expect(await ask({ ...join, endpoints: secured })).toEqual({ type: 'admitted' });
+  });
+
+  it.each<[Partial<BrokerConfig>, string]>([
+    [{ logRetentionMs: 1000 }, 'log.retention.ms=1000 instead of -1'],
+    [{ logRetentionBytes: 0 }, 'log.retention.bytes=0'],
+    [{ logCleanupPolicy: ['compact', 'delete'] }, 'log.cleanup.policy=compact,delete instead of delete'],
+    [{ logCleanerDeleteRetentionMs: 1 }, 'log.cleaner.delete.retention.ms=1'],
+    [{ logCleanerMinCompactionLagMs: 0 }, 'log.cleaner.min.compaction.lag.ms=0'],
+    [{ offsetsRetentionMinutes: 1 }, 'offsets.retention.minutes=1'],
+    [{ backupRetentionMs: 3_600_000 }, 'backup.retention.ms=3600000'],
+  ])('does not let a single machine grow by a broker with %j', async (changes, text) => {
+    const { ask, store } = await setUp(undefined, [1]);
+    const response = await ask({ ...join, retention: retentionWith(changes) });
+    expect(response).toMatchObject({ type: 'refused', reason: expect.stringContaining(text) });
+    expect(store.state.brokers.has(4)).toBe(false);
+    const longer = retentionWith({ logCleanupPolicy: [], offsetsRetentionMinutes: 1_000_000 });
+    expect(await ask({ ...join, retention: longer })).toEqual({ type: 'admitted' });
+  });
+
+  it('warns of a shorter retention among several machines, unless the new broker is strict', async () => {
+    const { ask, logger } = await setUp();
+    const shorter = { ...join, retention: retentionWith({ logRetentionMs: 1000 }) };
+    expect(await ask({ ...shorter, isStrict: true })).toMatchObject({ type: 'refused' });
+    expect(await ask(shorter)).toEqual({ type: 'admitted' });
+    expect(logger.lines.filter(({ message }) => message.includes('shorter retention'))).toHaveLength(1);
+  });
+
+  it('compares the retention that is in effect', () => {
+    const compare = (cluster: string | undefined, ofMember?: string) => {
+      const configs = (value: string | undefined) => new Map(value === undefined ? [] : [['log.retention.ms', value]]);
+      return compareRetention(
+        { nodeId: 2, retention: retentionWith({ logRetentionMs: 1000 }) },
+        { nodeId: 1, retention: retentionWith() },
+        { clusterConfigs: configs(cluster), brokers: new Map([[1, { configs: configs(ofMember) }]]) } as never,
+      );
+    };
+    expect([compare('5000'), compare(undefined, '1000')]).toEqual([undefined, undefined]);
+    expect(compare('5000', '9000')).toContain('log.retention.ms=5000 instead of 9000');
   });
 
   it('admits a broker whose id was vacated', async () => {

@@ -22,6 +22,7 @@ import {
   type RegisteredIdentity,
   type Responder,
 } from './join-protocol.ts';
+import { compareRetention, type RetainingBroker } from './join-retention.ts';
 import { memberAddresses, memberIds } from './members.ts';
 import { peerAddressOf } from './peer-listener.ts';
 import { certificateNames } from './peer-security.ts';
@@ -37,6 +38,8 @@ export interface JoinServerDependencies {
   readonly logger: Logger;
   /** Whether a broker that lacks a listener of all members is refused, instead of admitted with a warning. */
   readonly requiresListeners: boolean;
+  /** This broker's retention, with which that of a new one is compared. */
+  readonly own: RetainingBroker;
   /** Whether the sender may act as this broker. */
   readonly isTrusted: (nodeId: number, sender: Asker) => boolean;
 }
@@ -138,7 +141,8 @@ export class JoinServer {
     const listeners = running.map((member) => listenerNames(member.endpoints));
     const why = refuseListeners(listenerNames(endpoints), listeners);
     const lacking = missingFeature(state, supportedFeatures) ?? (requiresListeners ? why : undefined);
-    if (lacking !== undefined) return refused(lacking);
+    const refusal = lacking ?? this.#checkRetention(state, request);
+    if (refusal !== undefined) return refused(refusal);
     if (why !== undefined)
       logger.warn(
         { code: 'SB_LISTENERS_DIFFER', brokerId, why },
@@ -157,6 +161,23 @@ export class JoinServer {
     );
     logger.info({ broker: brokerId, endpoints }, 'a broker joined the cluster');
     return { type: 'admitted' };
+  }
+
+  /** @returns why the broker is refused, if it is */
+  #checkRetention(state: MetadataState, request: Extract<JoinRequest, { type: 'join' }>): string | undefined {
+    const { own, logger } = this.#dependencies;
+    const { nodeId, retention, machine, isStrict } = request;
+    // A further process has the settings of its machine's first broker.
+    if (retention === undefined || machine !== undefined) return undefined;
+    const why = compareRetention({ nodeId, retention }, own, state);
+    const machines = new Set(Array.from(state.brokers.values(), (broker) => broker.machine ?? broker.brokerId));
+    // Several machines may be in a rolling change of the retention, which a refusal would block.
+    if (why === undefined || isStrict === true || machines.size <= 1) return why;
+    logger.warn(
+      { code: 'SB_SHORTER_RETENTION', brokerId: nodeId, why },
+      'a new broker has a shorter retention; with config.strict=0.5 it would be refused',
+    );
+    return undefined;
   }
 }
 

@@ -48,14 +48,10 @@ export interface Quorum {
   interceptCommands(interceptor: CommandInterceptor): void;
 }
 
-type QuorumConfig = ClusterMembershipOptions['config'] &
-  Parameters<typeof peerListenerOf>[0] &
-  Pick<BrokerConfig, 'brokerSessionTimeoutMs' | 'dataDir' | 'socketRequestMaxBytes'>;
-
 type QuorumPorts = Pick<BrokerPorts, 'clock' | 'disk' | 'logger' | 'network' | 'random'>;
 
 export interface QuorumOptions {
-  readonly config: QuorumConfig;
+  readonly config: BrokerConfig;
   readonly dataDirectory: ClusterMembershipOptions['dataDirectory'] &
     Pick<DataDirectory, 'markFormed' | 'raftDirectory'>;
   readonly observer: RaftNodeObserver;
@@ -212,7 +208,7 @@ const usualPingIntervalMs = 1000;
 const reconnectWithinMs = 1000;
 
 function createPeerTransport(
-  config: QuorumConfig,
+  config: BrokerConfig,
   clusterId: string,
   { channels, features }: { readonly channels: readonly AnyChannel[]; readonly features: number },
   membership: ClusterMembership,

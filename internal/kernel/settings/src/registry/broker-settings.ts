@@ -31,7 +31,7 @@ export const brokerSettings = {
     type: 'strictness',
     default: 'false',
     documentation:
-      'Which mistakes in the settings prevent a start, instead of causing a warning. true: a properties file that is empty or has a misspelled key. 0.5: also a key in a wrong unit or meant for topics, and quotes or a comment in data.dir.',
+      'Which mistakes in the settings prevent a start, instead of causing a warning. true: a properties file that is empty or has a misspelled key. 0.5: also a key in a wrong unit or meant for topics, quotes or a comment in data.dir, and a shorter retention than that of the cluster which a new broker joins.',
   },
   storage: {
     section: 'Broker',
