@@ -113,7 +113,7 @@ disruptionBudget:
   enabled: true
 # How long a stopping broker waits for all replicas to be in sync, and for the quorum to have a majority without it.
 preStopTimeoutSeconds: 120
-# A new pod becomes ready only once the cluster is healthy. Updates and node drains then wait for it without a deadline.
+# A new pod becomes ready only once the cluster is healthy. Node drains, and the update that has replaced it, then wait without a deadline.
 holdUntilHealthy: false
 
 # Timing fields of the brokers' probes, such as failureThreshold. Each probe has timeoutSeconds: 5.

@@ -511,6 +511,16 @@ describe.skipIf(!tools.every(hasProgram))(`an API server (needs ${tools.join(', 
     );
   });
 
+  it('warns of values that have no effect', async () => {
+    const { apply } = await newNamespace();
+    const output = await apply({
+      config: { 'default.replication.factor': 5 },
+      tls: { certManager: { issuerRef: { name: 'ca' } } },
+      networkPolicy: { clients: [{ podSelector: {} }] },
+    });
+    expect(output).toMatch(/issuerRef has no effect.*networkPolicy.enabled is false.*exceeds replicas/s);
+  });
+
   it('tells the init container its zone, with the permissions that the chart grants', async () => {
     await using temporary = await makeTemporaryDirectory();
     const { kubectl, apply } = await newNamespace();
