@@ -38,10 +38,10 @@ it.skipIf(noNamespaces !== undefined)(
     const brokers = new Map<number, ChildProcess>();
     let log = '';
     onTestFailed(() => console.error(log.slice(-6000)));
-    const start = (id: number): void => {
+    const start = (id: number, ...options: readonly string[]): void => {
       const files = `streambus-certs/broker-${id}`;
       const paths = ['--data-dir', `data-${id}`, '--set', `admin.password.file=${directory}/${files}/admin.password`];
-      const command = [process.execPath, ownBinary, 'start', '--config', files, ...paths];
+      const command = [process.execPath, ownBinary, 'start', '--config', files, ...paths, ...options];
       const child = spawn('ip', ['netns', 'exec', network.nameOf(id), ...command], { cwd: directory });
       child.stderr.on('data', (text) => {
         log += `${id}: ${text}`;
@@ -78,6 +78,18 @@ it.skipIf(noNamespaces !== undefined)(
     await admin(`seq 100 | streambus produce orders
       streambus consume orders --group kitchen --from-beginning --exit-on-end
       echo '"string"' > note.avsc; streambus schemas register notes-value note.avsc`);
+
+    // The running broker keeps more than its directory says. Neither the command nor a new broker may ignore that.
+    await stop(1, 'SIGTERM');
+    start(1, '--set', 'log.retention.ms=-1');
+    await follow(wait);
+    await expect(follow(grow)).rejects.toThrow(/theirs:\n.* log\.retention\.ms is -1 on the broker.*\n.* write the/);
+    await follow(grow?.map((line) => `${line} --no-check`));
+    start(2);
+    await expect.poll(() => brokers.get(2)?.exitCode, polling).toBe(1);
+    await expect.poll(() => log, polling).toContain('log.retention.ms=604800000 instead of -1');
+    await run(`sed -i '2i "log.retention.ms": -1,' streambus-certs/broker-1/broker.json`);
+
     for (const block of [grow, install, copy]) await follow(block);
     await admin('seq 101 200 | streambus produce orders');
     await follow(restart);

@@ -24,7 +24,8 @@ Examples:
 const growHelp = `
 Run it where you ran "cluster init" with one address. It writes a directory for
 each new machine, gives all brokers the settings for three replicas, and prints
-the commands that apply them. It does not connect to the cluster.
+the commands that apply them. It refuses if the running broker has other
+settings than its directory. To correct an address, run it again.
 ${manualPage('guides/one-machine')}
 
 Examples:
@@ -77,7 +78,8 @@ export function defineGrow(command: Command, context: LocalContext): void {
     .argument('<ADDRESS...>', 'the IP address or host name of each of 2 or 4 new machines, as for "cluster init"')
     .option('--days <N>', 'how long the certificates are valid', countOption(1, 36_500), 365)
     .option('--dir <DIR>', 'the directory of "cluster init"', './streambus-certs')
-    .option('--no-check', 'do not resolve the names from here')
+    .option('--no-check', 'do not resolve the names, or compare the settings with the running broker')
+    .option('--no-certificates', 'issue no certificates, because the brokers get theirs from your own CA')
     .addHelpText('after', growHelp)
     .action(async (addresses: readonly string[], options: GrowOptions) => {
       const { growCluster } = await import('../setup/grow-cluster.ts');

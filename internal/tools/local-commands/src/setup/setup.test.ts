@@ -14,11 +14,12 @@ import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { unitPath } from '../base/unit-file.ts';
 import { define as defineCerts } from '../commands/certs.ts';
 import { checkService } from '../doctor/check-service.ts';
-import { growCluster } from './grow-cluster.ts';
+import { type GrowOptions, growCluster } from './grow-cluster.ts';
 import { type InitOptions, initCluster } from './init-cluster.ts';
 import { installMachine } from './install-machine.ts';
 import type { InstallOptions } from './installation.ts';
 import type { Machine, PathFacts } from './machine.ts';
+import { reportedSettings } from './running-broker.ts';
 
 const shipped = (path: string): string => readFileSync(new URL(`../../../../../${path}`, import.meta.url), 'utf8');
 const three = '10.0.0.1 10.0.0.2 10.0.0.3';
@@ -271,8 +272,29 @@ describe('cluster init', () => {
 });
 
 describe('cluster grow', () => {
-  const grow = (addresses = '10.0.0.2 10.0.0.3') =>
-    growCluster(addresses.split(' '), { dir: '/c', days: 365, check: true }, machine.context, machine.resolve);
+  let members: readonly number[];
+  /** The settings of the running broker that differ from those of its directory. */
+  let edits: Readonly<Record<string, string | null | undefined>>;
+  beforeEach(() => {
+    [members, edits] = [[1], {}];
+  });
+  const grow = (addresses = '10.0.0.2 10.0.0.3', options: Partial<GrowOptions> = {}) =>
+    growCluster(
+      addresses.split(' '),
+      { dir: '/c', days: 365, check: true, certificates: true, ...options },
+      machine.context as unknown as CliContext,
+      {
+        resolveHost: machine.resolve,
+        async askBroker(_, { settings }) {
+          const running = new Map<string, string | null>(reportedSettings(settings));
+          for (const [name, value] of Object.entries(edits)) {
+            if (value === undefined) running.delete(name);
+            else running.set(name, value);
+          }
+          return { members, settings: running };
+        },
+      },
+    );
 
   it('turns the files of one machine into those of three, in which no broker can found a cluster', async () => {
     await init({ ...bucket, dir: '/three' });
@@ -300,6 +322,7 @@ describe('cluster grow', () => {
     expect(await read('/c/admin.properties')).toContain('=10.0.0.1:9092,10.0.0.2:9092,10.0.0.3:9092\n');
     machine.addresses = ['10.0.0.3'];
     await install({}, '/c/broker-3');
+    members = [1, 2, 3];
     await expectRefusal(grow, 'several machines');
   });
 
@@ -309,11 +332,65 @@ describe('cluster grow', () => {
     await grow('10.0.0.2 six.test');
     const connection = await read('/c/admin.properties');
     await write('/c/broker-1/broker.json', single);
-    await expectRefusal(grow, 'several machines');
     await grow('10.0.0.2 six.test');
     expect(await read('/c/admin.properties')).toBe(connection);
     expect(await settingsIn('/c/broker-3')).toMatchObject({ listeners: 'SASL_SSL://[::]:9092' });
   });
+
+  it.each([
+    [{ 'log.retention.ms': '-1' }, 'log.retention.ms is -1 on the broker, and not set in the file'],
+    [{ 'balance.enable': 'false' }, 'balance.enable is false on the broker, and true in the file'],
+    [{ 'peer.tls': undefined }, 'peer.tls is not set on the broker'],
+    [{ 'ssl.key.password': null }, 'ssl.key.password is set on the broker'],
+  ])('refuses if the broker runs with %j', async (settings, message) => {
+    await init({}, '10.0.0.1');
+    edits = settings;
+    await expectRefusal(grow, message);
+    await grow(undefined, { check: false });
+  });
+
+  it("accepts other values for the broker's own machine, and a default that is spelled out", async () => {
+    await init({}, '10.0.0.1');
+    edits = {
+      'data.dir': '/data',
+      'ssl.keystore.location': '/a.pem',
+      'admin.tls': 'false',
+      'log.retention.bytes': '-1',
+    };
+    await grow();
+  });
+
+  it('corrects the address of a broker until it has joined', async () => {
+    await init({}, '10.0.0.1');
+    await grow('10.0.0.2 10.0.0.33');
+    await expectRefusal(() => grow(undefined, { check: false }), 'omit --no-check');
+    members = [1, 2];
+    await expectRefusal(() => grow('10.0.0.22 10.0.0.3'), 'broker 2 has joined at 10.0.0.2');
+    const second = await filesIn('/c/broker-2');
+    await grow();
+    expect(await filesIn('/c/broker-2')).toEqual(second);
+    expect(Object.values(await filesIn('/c')).join()).not.toContain('10.0.0.33');
+    expect(await read('/c/admin.properties')).toContain('=10.0.0.1:9092,10.0.0.2:9092,10.0.0.3:9092\n');
+    machine.addresses = ['10.0.0.3'];
+    await install({}, '/c/broker-3');
+  });
+
+  it.each([[['broker-1/broker.pem']], [['broker-1/broker.pem', 'authority.pem']]])(
+    'issues no certificates if another CA has provided %j',
+    async (paths) => {
+      await init({ dir: '/company' });
+      await init({}, '10.0.0.1');
+      for (const path of [...paths, 'broker-1/authority.pem'])
+        await write(`/c/${path}`, await read(`/company/${path}`));
+      await expectRefusal(grow, '--no-certificates');
+      await grow(undefined, { certificates: false });
+      expect(String(machine.stdout.read())).toContain('broker-2/broker.pem    # for 10.0.0.2 and node-2');
+      machine.addresses = ['10.0.0.2'];
+      await expectRefusal(() => install({}, '/c/broker-2'), 'has no broker.pem');
+      await write('/c/broker-2/broker.pem', await read('/company/broker-2/broker.pem'));
+      await install({}, '/c/broker-2');
+    },
+  );
 
   it.each([
     ['10.0.0.1', '10.0.0.2', '2 or 4'],
@@ -426,7 +503,20 @@ describe('the unit', () => {
       'ReadWritePaths="-/audit"',
     ]);
     expect(await read(unitPath)).toContain('\n#Environment=BROKER_MEMORY_GIB');
-    expect(await install({}, '/etc/streambus')).toContain(`keep ${unitPath}`);
+    const repeated = await install({}, '/etc/streambus');
+    expect(repeated).toContain(`keep ${unitPath}\n  keep the ExecStart of ${unitPath}.d/00-kept.conf`);
+  });
+
+  it('does not keep the memory limit of 0.4.0 if processes is raised during the upgrade', async () => {
+    const [unit, old] = await installOld();
+    await write(unitPath, old.replace('/usr/bin/node', '/opt/node'));
+    await writeData(1);
+    await machine.disk.makeDirectory('/var/lib/streambus/process-2');
+    const settings = { ...(await settingsIn('/etc/streambus')), processes: 4 };
+    await write('/etc/streambus/broker.json', JSON.stringify(settings));
+    const plan = await install({}, '/etc/streambus');
+    expect(plan).toContain('runs /usr/bin/node /usr/lib/streambus.js instead of /opt/node /usr/lib/streambus.js');
+    expect([await read(unitPath), await machine.disk.stat(`${unitPath}.d`)]).toEqual([unit, undefined]);
   });
 });
 

@@ -60,11 +60,16 @@ function renderUnit(
     .replace(/^ProtectSystem=strict/m, (line) => (aboveBackup === '/' ? 'ProtectSystem=full' : line));
 }
 
+/** The limits that 0.4.0 may have generated: `processes` can have been changed since the broker last ran. */
+async function formerLimits({ config }: BrokerFiles, dataDir: string, { disk }: InstallContext): Promise<string[]> {
+  const entries = await disk.list(dataDir).catch(fallbackTo([]));
+  const started = Math.max(1, ...entries.map(({ name }) => Number(/^process-(\d+)$/.exec(name)?.[1] ?? 1)));
+  return [config.processes, started].map((processes) => `MemoryMax=${4 * processes}G`);
+}
+
 /** The lines that an operator has added to the unit itself, or changed there. */
-function editsOf(installed: string, shipped: string, { config }: BrokerFiles): readonly Directive[] {
-  const known = new Set(directivesOf(shipped).map(({ line }) => line));
-  // The limit of 0.4.0.
-  known.add(`MemoryMax=${4 * config.processes}G`);
+function editsOf(installed: string, shipped: string, limits: readonly string[]): readonly Directive[] {
+  const known = new Set([...directivesOf(shipped).map(({ line }) => line), ...limits]);
   const [mounts = '', dataDir] = /^RequiresMountsFor=(".*")$/m.exec(installed) ?? [];
   known.add(mounts).add(`ReadWritePaths=${dataDir}`);
   if (installed.includes('\nAfter=remote-fs.target\n'))
@@ -77,17 +82,35 @@ function editsOf(installed: string, shipped: string, { config }: BrokerFiles): r
   );
 }
 
-/** Whether an operator has lifted the memory limit of 0.4.0, after which the broker sized itself by the machine. */
-async function hasUnlimitedMemory(edits: readonly Directive[], { disk }: InstallContext): Promise<boolean> {
-  const directives = [...edits];
+interface Override extends Directive {
+  readonly path: string;
+}
+
+/** The lines of all drop-ins, once the edits have moved there. */
+async function readOverrides(edits: readonly Directive[], { disk }: InstallContext): Promise<readonly Override[]> {
+  const overrides = edits.map((edit) => ({ ...edit, path: keptPath }));
   // "systemctl set-property" writes to the second.
   for (const directory of [dropInDirectory, dropInDirectory.replace('system/', 'system.control/')]) {
     for (const { name } of await disk.list(directory).catch(fallbackTo([]))) {
-      const text = name.endsWith('.conf') ? await readIfPresent(disk, `${directory}/${name}`) : undefined;
-      directives.push(...directivesOf(text?.toString() ?? ''));
+      const path = `${directory}/${name}`;
+      const text = name.endsWith('.conf') ? await readIfPresent(disk, path) : undefined;
+      overrides.push(...directivesOf(text?.toString() ?? '').map((directive) => ({ ...directive, path })));
     }
   }
-  return directives.some(({ line }) => /^MemoryMax\s*=\s*(?:infinity)?$/.test(line));
+  return overrides;
+}
+
+/** Whether an operator has lifted the memory limit of 0.4.0, after which the broker sized itself by the machine. */
+function hasUnlimitedMemory(overrides: readonly Override[]): boolean {
+  return overrides.some(({ line }) => /^MemoryMax\s*=\s*(?:infinity)?$/.test(line));
+}
+
+/** Names the drop-ins that decide which Node and package run. Their command lines may have secrets. */
+function describeOwnCommands(overrides: readonly Override[]): readonly Step[] {
+  const paths = new Set(overrides.flatMap(({ line, path }) => (/^ExecStart\s*=/.test(line) ? path : [])));
+  return Array.from(paths, (path) => ({
+    description: `keep the ExecStart of ${path}, which runs instead of the unit's; correct its paths yourself`,
+  }));
 }
 
 async function planKept(edits: readonly Directive[], context: InstallContext): Promise<readonly Step[]> {
@@ -123,16 +146,23 @@ export async function planUnit(
     throw refusal(
       `${unitPath} is masked, or was not written by this command; move it away, or keep it with --no-service`,
     );
-  const edits = editsOf(installed?.toString() ?? '', shipped, broker);
+  const edits = editsOf(installed?.toString() ?? '', shipped, await formerLimits(broker, storage.dataDir, context));
+  const overrides = await readOverrides(edits, context);
+  const notes = describeOwnCommands(overrides);
   let unit = renderUnit(shipped, command, broker, storage);
-  if (await hasUnlimitedMemory(edits, context))
+  if (hasUnlimitedMemory(overrides))
     unit = unit.replace(`\nEnvironment=${memoryVariable}`, `\n#Environment=${memoryVariable}`);
-  if (installed?.toString() === unit) return { steps: [{ description: `keep ${unitPath}` }], change: 'none' };
+  if (installed?.toString() === unit) return { steps: [{ description: `keep ${unitPath}` }, ...notes], change: 'none' };
+  const before = /^ExecStart="([^"]*)" "([^"]*)"/m
+    .exec(installed?.toString() ?? '')
+    ?.slice(1)
+    .join(' ');
+  const replaced = before === undefined || before === command.join(' ') ? '' : ` instead of ${before}`;
   const write = {
-    description: `write ${unitPath}, which runs ${command.join(' ')}`,
+    description: `write ${unitPath}, which runs ${command.join(' ')}${replaced}`,
     apply: () => installFile(context, unitPath, Buffer.from(unit), publicFile),
   };
-  if (installed === undefined) return { steps: [write], change: 'new' };
-  const steps = [await planCopy(unitPath, installed, context), ...(await planKept(edits, context)), write];
+  if (installed === undefined) return { steps: [write, ...notes], change: 'new' };
+  const steps = [await planCopy(unitPath, installed, context), ...(await planKept(edits, context)), write, ...notes];
   return { steps, change: 'replaced' };
 }
