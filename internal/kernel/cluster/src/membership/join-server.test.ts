@@ -12,9 +12,10 @@ import { type BrokerConfig, makeBrokerConfig } from '@streambus/settings';
 import { describe, expect, it } from 'vitest';
 import { placeholderIncarnation } from '../session/placeholder.ts';
 import type { JoinRequest, JoinResponse } from './join-protocol.ts';
-import { compareRetention, retentionOf } from './join-retention.ts';
+import { retentionOf } from './join-retention.ts';
 import { JoinServer } from './join-server.ts';
 import { certificateNames, maySpeakFor, type PeerSecurity } from './peer-security.ts';
+import { compareRetention } from './shorter-retention.ts';
 
 const endpoints = (port: number) => [
   { listener: 'kafka', host: 'h', port },

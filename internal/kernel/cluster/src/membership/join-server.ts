@@ -22,7 +22,7 @@ import {
   type RegisteredIdentity,
   type Responder,
 } from './join-protocol.ts';
-import { compareRetention, type RetainingBroker } from './join-retention.ts';
+import type { RetainingBroker } from './join-retention.ts';
 import { memberAddresses, memberIds } from './members.ts';
 import { peerAddressOf } from './peer-listener.ts';
 import { certificateNames } from './peer-security.ts';
@@ -141,7 +141,7 @@ export class JoinServer {
     const listeners = running.map((member) => listenerNames(member.endpoints));
     const why = refuseListeners(listenerNames(endpoints), listeners);
     const lacking = missingFeature(state, supportedFeatures) ?? (requiresListeners ? why : undefined);
-    const refusal = lacking ?? this.#checkRetention(state, request);
+    const refusal = lacking ?? (await this.#checkRetention(state, request));
     if (refusal !== undefined) return refused(refusal);
     if (why !== undefined)
       logger.warn(
@@ -164,20 +164,18 @@ export class JoinServer {
   }
 
   /** @returns why the broker is refused, if it is */
-  #checkRetention(state: MetadataState, request: Extract<JoinRequest, { type: 'join' }>): string | undefined {
+  async #checkRetention(
+    state: MetadataState,
+    request: Extract<JoinRequest, { type: 'join' }>,
+  ): Promise<string | undefined> {
     const { own, logger } = this.#dependencies;
     const { nodeId, retention, machine, isStrict } = request;
     // A further process has the settings of its machine's first broker.
     if (retention === undefined || machine !== undefined) return undefined;
-    const why = compareRetention({ nodeId, retention }, own, state);
-    const machines = new Set(Array.from(state.brokers.values(), (broker) => broker.machine ?? broker.brokerId));
-    // Several machines may be in a rolling change of the retention, which a refusal would block.
-    if (why === undefined || isStrict === true || machines.size <= 1) return why;
-    logger.warn(
-      { code: 'SB_SHORTER_RETENTION', brokerId: nodeId, why },
-      'a new broker has a shorter retention; with config.strict=0.5 it would be refused',
-    );
-    return undefined;
+    const hasOverrides = [nodeId, own.nodeId].some((id) => state.brokers.get(id)?.configs.size);
+    if (!hasOverrides && JSON.stringify(retention) === JSON.stringify(own.retention)) return undefined;
+    const { checkRetention } = await import('./shorter-retention.ts');
+    return checkRetention({ nodeId, retention, isStrict }, own, state, logger);
   }
 }
 
