@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { PassThrough } from 'node:stream';
 import { type CertificateAuthority, type CertificateRole, createCa } from '@streambus/certificates';
 import type { CliContext } from '@streambus/cli';
 import { clusterIdOf } from '@streambus/cluster';
@@ -8,109 +7,25 @@ import { openObjectStore } from '@streambus/object-store';
 import { s3Failure, startFakeS3 } from '@streambus/object-store/testing';
 import { readWholeFile, replaceFile } from '@streambus/runtime';
 import { nodeClock as clock } from '@streambus/runtime/node';
-import { createMemoryDisk, createMemoryNetwork } from '@streambus/runtime/testing';
 import { Command } from 'commander';
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { unitPath } from '../base/unit-file.ts';
 import { define as defineCerts } from '../commands/certs.ts';
 import { checkService } from '../doctor/check-service.ts';
+import { FakeMachine } from './fake-machine.ts';
 import { type GrowOptions, growCluster } from './grow-cluster.ts';
 import { type InitOptions, initCluster } from './init-cluster.ts';
 import { installMachine } from './install-machine.ts';
 import type { InstallOptions } from './installation.ts';
-import type { Machine, PathFacts } from './machine.ts';
 import { reportedSettings } from './running-broker.ts';
 
 const shipped = (path: string): string => readFileSync(new URL(`../../../../../${path}`, import.meta.url), 'utf8');
 const three = '10.0.0.1 10.0.0.2 10.0.0.3';
 const key = 'aws_access_key_id = KEY\naws_secret_access_key = top-secret\n';
-const dns: Readonly<Record<string, string>> = { 'one.test': '10.0.0.1', 'six.test': 'fd00::6' };
 
 const s3 = await startFakeS3();
 const bucket = { backup: `s3://bucket/main?endpoint=${s3.endpoint}`, backupCredentials: '/key' };
 afterAll(() => s3.close());
-
-/** A machine in memory, which is also the operator's computer. It imitates the programs that an installation runs. */
-class FakeMachine implements Machine {
-  isLinux = true;
-  isRoot = true;
-  nodePath = '/usr/bin/node';
-  script = '/usr/lib/streambus.js';
-  addresses = ['127.0.0.1', '10.0.0.1'];
-  environment: Record<string, string> = {};
-  isActive = false;
-  needsReload = false;
-  mounts = ['/'];
-  fails: (line: string) => boolean = () => false;
-  readonly disk = createMemoryDisk();
-  /** Every port is free, and every connection succeeds. */
-  readonly network: Machine['network'] = {
-    listen: (address, accept) => createMemoryNetwork({ clock }).listen(address, accept),
-    async connect(address, options) {
-      const network = createMemoryNetwork({ clock });
-      await network.listen(address, () => {});
-      return network.connect(address, options);
-    },
-  };
-  readonly stdout = new PassThrough({ highWaterMark: 1 << 20 });
-  readonly facts = new Map<string, Partial<PathFacts>>();
-  readonly ids = new Map([['passwd 0', 0]]);
-  /** The programs that changed something, or ran as the broker. */
-  readonly changes: string[] = [];
-
-  readonly resolve = async (host: string) => {
-    const address = /^[\d.]+$|:/.test(host) ? host : dns[host];
-    if (address === undefined) throw new Error('ENOTFOUND');
-    return [address];
-  };
-
-  async inspect(path: string) {
-    return (await this.disk.stat(path)) && { uid: 0, gid: 0, mode: 0o755, realPath: path, ...this.facts.get(path) };
-  }
-
-  async mountPoints() {
-    return this.mounts;
-  }
-
-  async run(command: readonly string[], { uid = 0 } = {}) {
-    const line = `${uid}: ${command.join(' ')}`;
-    const [program, first = ''] = command;
-    const path = command.at(-1)?.replace('.installing', '') ?? '';
-    const result = (isOk: boolean, output = '') => ({ isOk, output });
-    const set = (facts: Partial<PathFacts>) => this.facts.set(path, { ...this.facts.get(path), ...facts });
-    if (program === 'getent') return result(this.ids.has(`${first} ${path}`), `::${this.ids.get(`${first} ${path}`)}`);
-    if (this.fails(line)) return result(false, 'it failed');
-    if (first === 'is-active') return result(this.isActive);
-    if (first === 'show')
-      return result(true, `NeedDaemonReload=${this.needsReload ? 'yes' : 'no'}\nUnitFileState=enabled`);
-    if (path === '--version') return result(true);
-    this.changes.push(line);
-    if (program === 'groupadd') this.ids.set('group streambus', 900);
-    if (program === 'useradd') this.ids.set('passwd streambus', Number(/--uid (\d+)/.exec(line)?.[1] ?? 901));
-    if (program === 'install') await this.disk.makeDirectory(path);
-    if (program === 'install' || program === 'chmod') set({ mode: Number.parseInt(command.at(-2) ?? '', 8) });
-    if (program === 'chown') {
-      const [user, group] = command.at(-2)?.split(':') ?? [];
-      set({ uid: this.ids.get(`passwd ${user}`) ?? 0, gid: this.ids.get(`group ${group}`) ?? 0 });
-    }
-    if (first === 'start') this.isActive = true;
-    return result(true);
-  }
-
-  get context() {
-    const { disk, stdout, script, environment } = this;
-    return {
-      clock,
-      disk,
-      stdout,
-      script,
-      environment,
-      stdin: new PassThrough(),
-      deployDirectory: '/deploy',
-      machine: this,
-    };
-  }
-}
 
 let machine: FakeMachine;
 
