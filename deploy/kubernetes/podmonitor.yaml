@@ -1,5 +1,5 @@
 # Generated from deploy/helm/streambus: see deploy/README.md.
-# Checksum: 6fd3fb20f3c2aef4
+# Checksum: 6b91fed10dab887a
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor

@@ -1,5 +1,5 @@
 # Generated from deploy/helm/streambus: see deploy/README.md.
-# Checksum: ad92c33036de407d
+# Checksum: 5e3afad8f170ab79
 ---
 apiVersion: v1
 kind: Service

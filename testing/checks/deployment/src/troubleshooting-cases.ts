@@ -83,6 +83,9 @@ export const troubleshootingCases: Readonly<Record<string, Coverage>> = {
   'Records were deleted before they were processed': onlyLogged,
 
   'A certificate expires in, or a broker has a certificate that has expired': { file: 'alerts.long.test.ts' },
+  'cannot use its new certificate files': {
+    reason: 'a known gap: the status and the console warn of it, and it has no alert',
+  },
   'the clock of broker … that of most brokers': {
     reason: 'a process cannot have a clock of its own; alert-rules.long.test.ts checks its alert',
   },
