@@ -1229,6 +1229,9 @@ importers:
         specifier: ^4.6.7
         version: 4.6.7
     devDependencies:
+      '@streambus-testing/certificates':
+        specifier: workspace:*
+        version: link:../../testing/libraries/certificates
       '@streambus-testing/processes':
         specifier: workspace:*
         version: link:../../testing/libraries/processes

@@ -198,7 +198,7 @@ it.skipIf(!hasOpenSsl)('a client keeps its revocation lists and its own trust se
   expect(await asClient({ ca: middle + rejected })(good)).toBeDefined();
 });
 
-it('fetch and the object store trust an intermediate CA in NODE_EXTRA_CA_CERTS, and not its sibling', async () => {
+it('fetch trusts an intermediate CA in NODE_EXTRA_CA_CERTS, and not its sibling', async () => {
   const urls: string[] = [];
   for (const issuer of [ours, sibling]) {
     const { certificate: cert, privateKey: key } = issuer.issue({ names: ['127.0.0.1'] });
@@ -210,15 +210,11 @@ it('fetch and the object store trust an intermediate CA in NODE_EXTRA_CA_CERTS, 
     urls.push(`https://127.0.0.1:${(server.address() as AddressInfo).port}`);
   }
   const program = `
-    const { fetchWithTrustAnchors, nodeClock } = await import('${new URL('index.ts', import.meta.url)}');
-    const http = await import('${new URL('../../../object-store/src/http/http.ts', import.meta.url)}');
-    const store = http.createHttpClient({ maxConnections: 1, silenceMs: ${timeoutMs}, environment: {} }, nodeClock);
+    const { fetchWithTrustAnchors } = await import('${new URL('index.ts', import.meta.url)}');
     const request = { method: 'POST', headers: { authorization: 'key' }, body: Buffer.from('body') };
     for (const url of ${JSON.stringify(urls)}) {
       console.log(await fetchWithTrustAnchors(url, request).then(async (r) => r.status + ' ' + (await r.text()), (e) => e.cause.code));
-      console.log(await store.send({ ...request, url: new URL(url) }).then((r) => r.status + ' ' + http.textOf(r), (e) => e.code));
-    }
-    store.close();`;
+    }`;
   writeFileSync(join(directory, 'extra.pem'), ours.certificate);
   const { stdout } = await promisify(execFile)(
     process.execPath,
@@ -226,5 +222,5 @@ it('fetch and the object store trust an intermediate CA in NODE_EXTRA_CA_CERTS, 
     { env: { NODE_EXTRA_CA_CERTS: join(directory, 'extra.pem') } },
   );
   const [admitted, refused] = ['201 POST key body', 'UNABLE_TO_GET_ISSUER_CERT_LOCALLY'];
-  expect(stdout.trim().split('\n')).toEqual([admitted, admitted, refused, refused]);
+  expect(stdout.trim().split('\n')).toEqual([admitted, refused]);
 });
