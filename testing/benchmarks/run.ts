@@ -1,3 +1,4 @@
+import { useBundledClient } from './src/clients/bundle.ts';
 import { OptionError } from './src/options.ts';
 
 /** `npm run bench -- NAME [options]`: runs one benchmark. */
@@ -32,6 +33,7 @@ if (benchmark === undefined) {
   console.error(`there is no benchmark ${JSON.stringify(name)}; there are: ${Object.keys(benchmarks).join(', ')}`);
   process.exit(2);
 }
+await useBundledClient();
 try {
   await benchmark();
 } catch (thrown) {

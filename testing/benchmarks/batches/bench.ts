@@ -1,10 +1,10 @@
 import { parseArgs } from 'node:util';
-import { connect } from '@streambus/client';
 import { makeTemporaryDirectory, startBrokerProcess, startPostgres } from '@streambus-testing/harness';
 import pg from 'pg';
 import { PgBoss } from 'pg-boss';
 import { pgBossBatches, streamBusBatches, streamBusSingles, withoutQueue } from '../src/batches/inserters.ts';
 import { type Inserter, type InsertRates, measureInserts, type Setting } from '../src/batches/inserts.ts';
+import { connect } from '../src/clients/streambus-package.ts';
 import { printMachine } from '../src/machine.ts';
 import { readNumber, readParts } from '../src/options.ts';
 import { median, medianRatio } from '../src/statistics.ts';

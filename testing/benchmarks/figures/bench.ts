@@ -6,7 +6,7 @@ import { runProgram } from '@streambus-testing/harness';
 import { readRow, renderTable } from '../src/figures/render.ts';
 import { publishedFile, type Results, readResults, writeResults } from '../src/figures/results.ts';
 import { type PartName, partNames, standaloneParts } from '../src/figures/run/parts.ts';
-import { bundleClient, runPart } from '../src/figures/run/run-part.ts';
+import { runPart } from '../src/figures/run/run-part.ts';
 import { tables } from '../src/figures/tables.ts';
 import { becomesIdle, describeMachine } from '../src/machine.ts';
 import { OptionError, readParts } from '../src/options.ts';
@@ -27,7 +27,6 @@ const initial = openResults();
 const pending = readParts('only', values.only, partNames).filter(
   (name) => !(values.resume && initial.parts[name]?.isComplete),
 );
-if (pending.length > 0) await bundleClient(values.quick);
 
 const interruption = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interruption.abort());

@@ -1,5 +1,6 @@
-import { type Cluster, type Queue, workBatches } from '@streambus/client';
+import type { Cluster, Queue } from '@streambus/client';
 import type { Job, PgBoss } from 'pg-boss';
+import { workBatches } from '../clients/streambus-package.ts';
 import type { JobData } from '../queues/contender.ts';
 import { type Inserter, settingsOf } from './inserts.ts';
 

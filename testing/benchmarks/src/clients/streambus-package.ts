@@ -1,8 +1,8 @@
 import { createRequire } from 'node:module';
-import type { connect as Connect } from '@streambus/client';
+import type * as Client from '@streambus/client';
 
 const packed = process.env['PACKED_CLIENT'];
 
-/** `connect` of the sources, or of the unpacked package in the directory `PACKED_CLIENT`. */
-export const { connect }: { readonly connect: typeof Connect } =
+/** The client that is measured: the one whose entry file is `PACKED_CLIENT`, which `run.ts` sets, or else the sources. */
+export const { connect, listJobs, ShareConsumer, workBatches }: typeof Client =
   packed === undefined ? await import('@streambus/client') : createRequire(import.meta.url)(packed);

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { connect } from '@streambus/client';
 import { makeTemporaryDirectory, startMeasuredBroker } from '@streambus-testing/harness';
 import { cpuTimeMs, readBytes, residentBytes } from '../broker/process-usage.ts';
+import { connect } from '../clients/streambus-package.ts';
 
 const data = { text: '.'.repeat(1000) };
 /** The jobs fall due within this time. */

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { listJobs } from '@streambus/client';
+import { listJobs } from '../clients/streambus-package.ts';
 import { Latencies, type LatencySummary } from '../statistics.ts';
 import type { JobData } from './contender.ts';
 import { fill } from './full-queue.ts';

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { connect, type Queue } from '@streambus/client';
+import type { Queue } from '@streambus/client';
 import { makeTemporaryDirectory, startMeasuredBroker } from '@streambus-testing/harness';
 import { startTracedBroker } from '@streambus-testing/harness/turns';
+import { connect } from '../clients/streambus-package.ts';
 import { Latencies, type LatencySummary } from '../statistics.ts';
 import type { JobData } from './contender.ts';
 import { fill } from './full-queue.ts';

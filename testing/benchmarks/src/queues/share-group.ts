@@ -1,4 +1,4 @@
-import { connect, ShareConsumer } from '@streambus/client';
+import { connect, ShareConsumer } from '../clients/streambus-package.ts';
 import type { JobData, WorkQueue } from './contender.ts';
 
 export const partitions = 6;

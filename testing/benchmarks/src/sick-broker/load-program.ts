@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { connect as connectNats } from '@nats-io/transport-node';
-import { connect } from '@streambus/client';
+import { connect } from '../clients/streambus-package.ts';
 import { partitionIndexes, partitions, tickMs } from './plan.ts';
 
 type Send = (planned: string, partition: number) => Promise<unknown>;

@@ -1,19 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { runOrThrow } from '@streambus-testing/harness';
 import { type PartName, parts } from './parts.ts';
 
 const program = fileURLToPath(new URL('./part-program.ts', import.meta.url));
-const clientDirectory = fileURLToPath(new URL('../../../../../packages/client', import.meta.url));
-const clientBundle = `${clientDirectory}/dist/bundle/index.cjs`;
 const cleanUpTimeoutMs = 30_000;
-
-/** The parts use the client's bundle, because the peers' clients run from their packages too. */
-export async function bundleClient(isQuick: boolean): Promise<void> {
-  if (!isQuick || !existsSync(clientBundle)) await runOrThrow(process.execPath, `${clientDirectory}/scripts/bundle.ts`);
-}
 
 /**
  * Runs a part in a process group of its own, so that neither its heap nor a server that it leaves behind affects the
@@ -23,7 +14,6 @@ export async function runPart(name: PartName, file: string, signal: AbortSignal)
   const child = spawn(process.execPath, ['--conditions=@streambus/source', program, name, file], {
     detached: true,
     stdio: ['ignore', 'inherit', 'inherit'],
-    env: { ...process.env, PACKED_CLIENT: clientBundle },
   });
   using timers = new DisposableStack();
   const stop = (): void => {
