@@ -29,3 +29,17 @@ it('ends the wait for an add that is never committed, and does not wait again', 
   await clock.until(Promise.resolve(held), { limitMs: 10 });
   expect(pacer.hold()).toBeUndefined();
 });
+
+it.each([
+  [1, true],
+  [3, false],
+])('after %d late adds, it holds changes: %s', async (lateAdds, holds) => {
+  const { clock, pacer } = await afterAdds(0.5);
+  for (let endOffset = 11; endOffset < 11 + lateAdds; endOffset++) {
+    await clock.advance(3);
+    pacer.onAdd(endOffset);
+    await clock.advance(2);
+    pacer.onCommit(endOffset);
+  }
+  expect(pacer.hold() !== undefined).toBe(holds);
+});

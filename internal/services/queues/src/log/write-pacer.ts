@@ -1,7 +1,10 @@
 import type { Clock, Timer } from '@streambus/runtime';
 
-/** How many adds in a row must have followed the commit of the one before within the time of a write. */
-const promptAdds = 5;
+/**
+ * An add scores a point if it follows the commit of the one before within the time of a write. A late one, as after a
+ * garbage collection of the caller, loses only some points: without pacing, each add takes twice as long.
+ */
+const score = { toHold: 5, max: 20, late: -3 };
 /** How long changes wait for an add after the last one was committed. */
 const waitMs = 2;
 /** With shorter commits, CPU time is the limit, and a shared write gains nothing. */
@@ -21,7 +24,7 @@ export class WritePacer {
   #endOffset: number | undefined;
   #addedAtMs = 0;
   #committedAtMs = 0;
-  #promptInRow = 0;
+  #score = 0;
   #held: (() => void) | undefined;
   #timer: Timer | undefined;
   /** Whether the write of the last add has not begun, so that changes can still join it. */
@@ -34,10 +37,10 @@ export class WritePacer {
   /** Call when a producer's batch has been appended. */
   onAdd(endOffset: number): void {
     const nowMs = this.#clock.monotonicMs();
-    this.#promptInRow = this.#isPrompt(nowMs) ? this.#promptInRow + 1 : 0;
+    this.#score = Math.max(0, Math.min(score.max, this.#score + (this.#isPrompt(nowMs) ? 1 : score.late)));
     this.#endOffset = endOffset;
     this.#addedAtMs = nowMs;
-    if (this.#promptInRow < promptAdds && this.#held === undefined) return;
+    if (this.#score < score.toHold && this.#held === undefined) return;
     this.#isOpen = true;
     this.#clock.nextTurn(() => {
       this.release();
@@ -54,7 +57,7 @@ export class WritePacer {
 
   /** Resolves when changes should be appended; undefined if that is now. */
   hold(): Promise<void> | undefined {
-    if (this.#promptInRow < promptAdds || this.#isOpen) return undefined;
+    if (this.#score < score.toHold || this.#isOpen) return undefined;
     // An add that the disk refuses is never committed.
     const untilMs = this.#endOffset === undefined ? this.#committedAtMs + waitMs : this.#addedAtMs + maxCommitMs;
     const remainingMs = untilMs - this.#clock.monotonicMs();
@@ -85,9 +88,6 @@ export class WritePacer {
 
   #giveUpAfter(delayMs: number): void {
     this.#timer?.cancel();
-    this.#timer = this.#clock.setTimer(delayMs, () => {
-      this.#promptInRow = 0;
-      this.release();
-    });
+    this.#timer = this.#clock.setTimer(delayMs, () => this.release());
   }
 }
