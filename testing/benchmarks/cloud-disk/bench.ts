@@ -42,6 +42,7 @@ const layout: Layout = {
     p99Ms: 'p99 ms',
     p50InOverwrites: 'p50 ÷ overwrite',
     deviceWrites: 'device writes',
+    cpuUs: 'server CPU µs',
     overwriteMs: 'overwrite ms',
     appendMs: 'append ms',
   },

@@ -7,7 +7,7 @@ import { startNats } from '../small-requests/nats.ts';
 import { findNats } from '../small-requests/nats-servers.ts';
 import type { ReplicatedSystem } from '../small-requests/replicated-system.ts';
 import { startStreamBus } from '../small-requests/streambus.ts';
-import { coldLimits, shortLimits } from '../warm-up.ts';
+import { coldLimits, shortLimits, type WarmUpLimits } from '../warm-up.ts';
 import { type CloudDisk, createCloudDisk } from './disk.ts';
 import { type Plan, usualPlan } from './plan.ts';
 
@@ -18,6 +18,8 @@ interface Cluster {
 }
 
 const recordBytes = 1000;
+/** Three JVMs that share two cores compile for more than a minute. */
+const kafkaLimits: WarmUpLimits = { minSeconds: 90, maxSeconds: 150 };
 /** The first shape warms up new servers, so it is the one with the most requests. */
 const shapes = [
   { id: 'cloud-records-12', callers: 50, partitions: 12 },
@@ -30,26 +32,45 @@ export async function measure(context: PartContext, plan: Plan = usualPlan): Pro
   const { recorder } = context;
   const clusters = await startClusters(context, plan);
   const windowMs = recorder.size(3000, 300);
+  const kafka = clusters.find(({ name }) => name === 'kafka');
+  if (kafka !== undefined) await compileKafka(context, kafka.servers, plan.warmUp ?? kafkaLimits);
   for (const shape of shapes) {
     await using topics = new AsyncDisposableStack();
     const loads = [];
-    for (const cluster of clusters) {
-      const topic = topics.use(await cluster.servers.createTopic(shape.id, shape.partitions));
+    // Kafka warms up first, so that its compilers are quiet, and the others have not been idle, when the rounds begin.
+    for (const { partitions, ...cluster } of listLoads(clusters, shape.partitions).toReversed()) {
+      const topic = topics.use(await cluster.servers.createTopic(`${shape.id}-${partitions}`, partitions));
       const call = timeAcknowledgement(topic, recordBytes);
       const run = (durationMs: number) => runCallers(call, shape.callers, cluster.servers.pids, durationMs);
-      const limits = shape === shapes[0] && cluster.name !== 'nats' ? coldLimits : shortLimits;
-      await recorder.warmUp(`${cluster.name} in ${shape.id}`, plan.warmUp ?? limits, () => run(windowMs / 3));
-      loads.push({ ...cluster, run });
+      const isCold = cluster.name === 'kafka' || (shape === shapes[0] && !cluster.name.startsWith('nats'));
+      const limits = plan.warmUp ?? (isCold ? coldLimits : shortLimits);
+      await recorder.warmUp(`${cluster.name} in ${shape.id}`, limits, () => run(windowMs / 3));
+      loads.unshift({ ...cluster, run });
     }
     await recorder.compare(shape.id, plan.rounds, loads, async ({ disks, run }) => {
       const latency = disks[0].measureLatency();
       const writesPerDisk = (): number => disks.reduce((sum, disk) => sum + disk.countWrites(), 0) / disks.length;
       const writesBefore = writesPerDisk();
-      const { count, perSecond, p50Ms, p99Ms } = await run(windowMs);
+      const { count, perSecond, p50Ms, p99Ms, cpuUs } = await run(windowMs);
       const deviceWrites = (writesPerDisk() - writesBefore) / count;
-      return { perSecond, p50Ms, p99Ms, p50InOverwrites: p50Ms / latency.overwriteMs, deviceWrites, ...latency };
+      return { perSecond, p50Ms, p99Ms, p50InOverwrites: p50Ms / latency.overwriteMs, deviceWrites, cpuUs, ...latency };
     });
   }
+}
+
+/** With syncs, Kafka handles too few requests for its code to be compiled in any reasonable time. */
+async function compileKafka({ recorder }: PartContext, kafka: ReplicatedSystem, limits: WarmUpLimits): Promise<void> {
+  await using topic = await kafka.createTopic('unsynced', 1, { flush: 'os' });
+  const call = timeAcknowledgement(topic, recordBytes);
+  await recorder.warmUp('kafka without syncs', limits, () => runCallers(call, 1, [], recorder.size(5000, 300)));
+}
+
+/** An application that needs many partitions for its consumers may need only one NATS stream. */
+function listLoads(clusters: readonly Cluster[], partitions: number): (Cluster & { readonly partitions: number })[] {
+  return clusters.flatMap((cluster) => [
+    { ...cluster, partitions },
+    ...(cluster.name === 'nats' && partitions > 1 ? [{ ...cluster, name: 'nats-one-stream', partitions: 1 }] : []),
+  ]);
 }
 
 async function startClusters(context: PartContext, { systems, checkouts }: Plan): Promise<Cluster[]> {

@@ -1,4 +1,5 @@
-import { type AddJobsJobSpec, Logger, makeWorkerUtils, run, type WorkerUtils } from 'graphile-worker';
+import { type AddJobsJobSpec, Logger, makeWorkerUtils, run } from 'graphile-worker';
+import { joinCalls } from '../join-calls.ts';
 import type { Contender, JobData, WorkQueue } from './contender.ts';
 import { startQueueDatabase } from './postgres.ts';
 
@@ -42,7 +43,7 @@ export async function startGraphileWorker(
   const utils = await makeWorkerUtils({ connectionString, maxPoolSize: callers, logger });
   stack.defer(async () => void (await utils.release()));
   await utils.migrate();
-  const addInBatch = batchAdds(utils);
+  const addInBatch = joinCalls((jobs: AddJobsJobSpec[]) => utils.addJobs(jobs));
   const resources = stack.move();
   return {
     name: 'Graphile Worker',
@@ -64,22 +65,5 @@ export async function startGraphileWorker(
       [Symbol.asyncDispose]: async () => void (await utils.withPgClient((client) => client.query('vacuum'))),
     }),
     [Symbol.asyncDispose]: () => resources.disposeAsync(),
-  };
-}
-
-/** One call of `addJobs` is in flight at a time, and takes all jobs that have arrived since the previous one began. */
-function batchAdds(utils: WorkerUtils): (job: AddJobsJobSpec) => Promise<unknown> {
-  let waiting: AddJobsJobSpec[] = [];
-  let latest: Promise<unknown> = Promise.resolve();
-  const send = async (): Promise<unknown> => {
-    // The callers of the previous batch add their next jobs in this turn.
-    await new Promise(setImmediate);
-    const jobs = waiting;
-    waiting = [];
-    return utils.addJobs(jobs);
-  };
-  return (job) => {
-    if (waiting.push(job) === 1) latest = latest.then(send, send);
-    return latest;
   };
 }

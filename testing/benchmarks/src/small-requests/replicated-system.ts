@@ -1,3 +1,5 @@
+import type { Flush } from '../cluster/plan.ts';
+
 /** Three servers that sync a record before they acknowledge it. */
 export interface ReplicatedSystem extends AsyncDisposable {
   readonly pids: readonly number[];
@@ -8,6 +10,8 @@ export interface ReplicatedSystem extends AsyncDisposable {
 export interface TopicOptions {
   /** The topic stays when its clients are closed. */
   readonly isKept?: boolean;
+  /** Only for Kafka's warm-up. Default `acked`. */
+  readonly flush?: Flush;
 }
 
 /** Disposal closes the clients and deletes the topic, unless that is kept. */

@@ -1,6 +1,7 @@
 import { startBrokerProcesses } from '@streambus-testing/harness';
-import { createProducedTopic } from './produced-topic.ts';
-import type { ReplicatedSystem } from './replicated-system.ts';
+import { connect } from '../clients/streambus-package.ts';
+import { type Contender, createMeasuredTopic, deleteMeasuredTopic } from '../cluster/contender.ts';
+import type { ReplicatedSystem, Topic, TopicOptions } from './replicated-system.ts';
 
 /** Starts three brokers. @param binary - the `bin/streambus.js` of another build */
 export async function startStreamBus(directory: string, binary?: string): Promise<ReplicatedSystem> {
@@ -9,7 +10,25 @@ export async function startStreamBus(directory: string, binary?: string): Promis
   const cluster = { name: 'streambus', bootstrap, pids: brokers.ids.map((id) => brokers.of(id).pid) };
   return {
     pids: cluster.pids,
-    createTopic: (name, partitions, options) => createProducedTopic(cluster, name, partitions, options),
+    createTopic: (name, partitions, options) => createTopic(cluster, name, partitions, options),
     [Symbol.asyncDispose]: () => brokers[Symbol.asyncDispose](),
+  };
+}
+
+/** Creates a topic that syncs before it acknowledges, to which `@streambus/client` sends keyed records. */
+async function createTopic(
+  cluster: Contender,
+  name: string,
+  partitions: number,
+  { isKept = false }: TopicOptions = {},
+): Promise<Topic> {
+  await createMeasuredTopic(cluster, name, partitions, 'acked');
+  const stack = new AsyncDisposableStack();
+  if (!isKept) stack.defer(() => deleteMeasuredTopic(cluster, name));
+  const producer = stack.use(connect(cluster.bootstrap));
+  let key = 0;
+  return {
+    send: (value) => producer.send(name, { key: String(key++), value }),
+    [Symbol.asyncDispose]: () => stack.disposeAsync(),
   };
 }
