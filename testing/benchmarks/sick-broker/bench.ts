@@ -17,7 +17,7 @@ import {
 } from '../src/sick-broker/clients.ts';
 import { measureCost } from '../src/sick-broker/cost.ts';
 import { type IncidentName, incidents } from '../src/sick-broker/incidents.ts';
-import { Machines } from '../src/sick-broker/machines.ts';
+import { type MachineOptions, Machines } from '../src/sick-broker/machines.ts';
 import {
   type Bench,
   chooseTarget,
@@ -87,10 +87,14 @@ for (const name of chosenScenarios === undefined ? names : [])
 printMachine();
 if (chosenScenarios !== undefined) await runScenarios(chosenScenarios);
 else if (costRounds !== undefined) await runCost(costRounds);
-else if (fullLoadMinutes === undefined) for (const system of chosenSystems) await runIncidents(system);
+else if (fullLoadMinutes === undefined)
+  for (const system of chosenSystems) for (const disks of ['loop', 'cloud'] as const) await runIncidents(system, disks);
 else {
   await using stack = new AsyncDisposableStack();
-  const demotions = await measureFullLoad(await startBench(stack, 'streambus', 'full-load'), fullLoadMinutes * 60_000);
+  const demotions = await measureFullLoad(
+    await startBench(stack, 'streambus', 'full-load', 'shared'),
+    fullLoadMinutes * 60_000,
+  );
   console.log(`\n${demotions} demotions in ${fullLoadMinutes} minutes at full load`);
   if (demotions > 0) process.exitCode = 1;
 }
@@ -123,13 +127,15 @@ async function runCost(rounds: number): Promise<void> {
 }
 
 /** A cluster takes long to warm up, so it is kept. NATS does not move leaders back, and gets a new one for each incident. */
-async function runIncidents(system: System): Promise<void> {
+async function runIncidents(system: System, disks: 'loop' | 'cloud'): Promise<void> {
+  const chosen = cells.filter(({ name }) => (name === 'disk-steady') === (disks === 'cloud'));
+  if (chosen.length === 0) return;
   await using outer = new AsyncDisposableStack();
-  const kept = system === 'nats' ? undefined : await startBench(outer, system, 'all');
-  for (const cell of cells) {
+  const kept = system === 'nats' ? undefined : await startBench(outer, system, disks, disks);
+  for (const cell of chosen) {
     await using stack = new AsyncDisposableStack();
-    const bench = kept ?? (await startBench(stack, system, `${cell.name}-${cell.victim}`, cell.victim));
-    const awaitsReturn = values.return || (kept !== undefined && cell !== cells.at(-1));
+    const bench = kept ?? (await startBench(stack, system, `${cell.name}-${cell.victim}`, disks, cell.victim));
+    const awaitsReturn = values.return || (kept !== undefined && cell !== chosen.at(-1));
     await measureIncident(bench, { ...cell, awaitsReturn });
   }
 }
@@ -138,13 +144,14 @@ async function startBench(
   stack: AsyncDisposableStack,
   system: System,
   label: string,
+  disks: MachineOptions['disks'] = 'loop',
   victimKind: VictimKind = 'other',
 ): Promise<Bench> {
   const { signal } = interruption;
   const startedMs = Date.now();
   const isFullLoad = fullLoadMinutes !== undefined;
   const machines = await Machines.create(stack, {
-    hasOwnDisks: !isFullLoad,
+    disks,
     logDirectory: values.logs && `${values.logs}/${system}-${label}`,
   });
   const flags = [...(isFullLoad ? ['--log-retention-check-interval-ms=5000'] : []), ...values.flag];

@@ -1,4 +1,4 @@
-import { closeSync, existsSync, fdatasyncSync, openSync, readFileSync, unlinkSync, writeSync } from 'node:fs';
+import { closeSync, existsSync, fdatasyncSync, openSync, readFileSync, statSync, unlinkSync, writeSync } from 'node:fs';
 import { chmod, mkdir, truncate, writeFile } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -26,6 +26,9 @@ export interface CloudDisk extends AsyncDisposable {
   countWrites(): number;
   /** Blocks the event loop for about 50 appends and 50 overwrites. */
   measureLatency(): DiskLatency;
+  /** The device completes no request until `resume` is called. */
+  suspend(): void;
+  resume(): void;
 }
 
 export interface CloudDiskOptions {
@@ -61,7 +64,7 @@ async function mountDisk(options: CloudDiskOptions): Promise<CloudDisk> {
   const directory = steps.use(await makeTemporaryDirectory()).path;
   // PostgreSQL does not run as root.
   await chmod(directory, 0o711);
-  const image = await serveImage(steps, directory, options);
+  const { image, pid } = await serveImage(steps, directory, options);
   const device = (await runOrThrow('losetup', '--find', '--show', '--direct-io=on', image)).trim();
   steps.defer(async () => void (await runOrThrow('losetup', '--detach', device)));
   // The image reads as zeros, so nothing needs to be initialized, now or in the background.
@@ -70,18 +73,22 @@ async function mountDisk(options: CloudDiskOptions): Promise<CloudDisk> {
   await mkdir(path);
   await runOrThrow('mount', '-o', 'noinit_itable', device, path);
   steps.defer(() => unmount(path));
+  const resume = (): void => void process.kill(pid, 'SIGCONT');
+  steps.defer(resume);
   const owned = steps.move();
   const statistics = `/sys/block/${basename(device)}/stat`;
   return {
     path,
     countWrites: () => Number(readFileSync(statistics, 'utf8').trim().split(/\s+/)[4]),
     measureLatency: () => measureLatency(`${path}/probe`),
+    suspend: () => void process.kill(pid, 'SIGSTOP'),
+    resume,
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
 }
 
-/** Returns the path of a file whose writes are delayed. */
-async function serveImage(steps: AsyncDisposableStack, directory: string, options: CloudDiskOptions): Promise<string> {
+/** Returns the path of a file whose writes are delayed, and the process that serves it. */
+async function serveImage(steps: AsyncDisposableStack, directory: string, options: CloudDiskOptions) {
   const { writesPerSecond = 1000 * unlimitedThreads, isLarge = false } = options;
   // Each thread serves one write at a time, which caps their rate.
   const delayMs = Math.ceil(1000 / writesPerSecond);
@@ -96,11 +103,11 @@ async function serveImage(steps: AsyncDisposableStack, directory: string, option
   const nbdfuse = ['nbdfuse', '--pidfile', pidFile, '--connections', '1', image, '--command'];
   // In its own session, it survives Ctrl-C until the file system is unmounted.
   const server = steps.use(startLineProcess('setsid', [...nbdfuse, ...nbdkit, `delay-write=${delayMs}ms`]));
-  while (!existsSync(pidFile))
+  while (!existsSync(pidFile) || statSync(pidFile).size === 0)
     if ((await Promise.race([server.ended, sleep(20, 'running')])) !== 'running')
       throw new Error(`nbdfuse ended before it was ready: ${server.stderr}`);
   steps.defer(() => unmount(mountPoint));
-  return image;
+  return { image, pid: Number(readFileSync(pidFile, 'utf8')) };
 }
 
 /** Succeeds even if a process that is about to end still has an open file. */
@@ -108,7 +115,8 @@ async function unmount(path: string): Promise<void> {
   await runOrThrow('umount', '--lazy', path);
 }
 
-function measureLatency(file: string): DiskLatency {
+/** @param file - is created and removed */
+export function measureLatency(file: string): DiskLatency {
   const block = Buffer.alloc(4096, 'x');
   const descriptor = openSync(file, 'wx');
   const timeWrite = (_: unknown, index: number): number => {

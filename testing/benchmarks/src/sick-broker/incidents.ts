@@ -13,8 +13,8 @@ export interface Target {
 
 type Heal = () => unknown;
 
-/** A sync takes at least two writes. */
-const slowWritesPerSecond = 20;
+/** The break is as long as one write of a cloud disk, so each write waits for the next break. */
+const slowWrites = { haltedMs: 50, breakMs: 1 };
 
 /** Each begins a fault, and returns what ends it. */
 export const incidents = {
@@ -22,10 +22,10 @@ export const incidents = {
   stop: ({ victim }) => endProcess(victim, 'SIGTERM'),
   crash: ({ victim }) => endProcess(victim, 'SIGKILL'),
   'disk-bursts': ({ machines, victim }) => freezeDiskInBursts(machines, victim.id),
-  async 'disk-steady'({ machines, victim }) {
+  'disk-steady'({ machines, victim }) {
     const disk = machines.diskOf(victim.id);
-    await disk.limitWrites(slowWritesPerSecond);
-    return () => disk.limitWrites(0);
+    if (!('suspend' in disk)) throw new Error('disk-steady needs cloud disks');
+    return inBursts(disk.suspend, disk.resume, slowWrites.haltedMs, slowWrites.breakMs);
   },
   starved: ({ victim }) =>
     inBursts(
@@ -64,15 +64,15 @@ export function freezeDiskInBursts(machines: Machines, id: number, frozenMs?: nu
   );
 }
 
-/** Halts something again and again, with breaks of 50 ms. */
-function inBursts(halt: () => unknown, resume: () => unknown, haltedMs = 400): Heal {
+/** Halts something again and again, with short breaks. */
+function inBursts(halt: () => unknown, resume: () => unknown, haltedMs = 400, breakMs = 50): Heal {
   let isHealed = false;
   const repeat = async (): Promise<void> => {
     while (!isHealed) {
       await halt();
       await sleep(haltedMs);
       await resume();
-      await sleep(50);
+      await sleep(breakMs);
     }
   };
   const ended = repeat();

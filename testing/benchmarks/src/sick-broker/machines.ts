@@ -2,14 +2,15 @@ import { appendFile, mkdir } from 'node:fs/promises';
 import type { ClientCommand } from '@streambus-testing/ecosystem';
 import { type LineProcess, makeTemporaryDirectory, startLineProcess } from '@streambus-testing/harness';
 import { Namespaces } from '@streambus-testing/namespaces';
+import { type CloudDisk, createCloudDisk } from '../cloud-disk/disk.ts';
 import { createDisk, type LoopDisk } from './loop-disk.ts';
 import { brokerIds, clientsId } from './plan.ts';
 
 const diskBytes = 4 * 2 ** 30;
 
 export interface MachineOptions {
-  /** Whether each broker has its own block device, which faults can slow down. */
-  readonly hasOwnDisks: boolean;
+  /** Unless they are `shared`, each broker has its own block device, which faults can slow down. */
+  readonly disks: 'shared' | 'loop' | 'cloud';
   /** Where the output of all processes is kept. */
   readonly logDirectory: string | undefined;
 }
@@ -20,7 +21,7 @@ export class Machines {
   readonly directory: string;
   readonly #stack: AsyncDisposableStack;
   readonly #options: MachineOptions;
-  readonly #disks = new Map<number, LoopDisk>();
+  readonly #disks = new Map<number, LoopDisk | CloudDisk>();
 
   /** @param stack - owns the machines, and every process on them */
   static async create(stack: AsyncDisposableStack, options: MachineOptions): Promise<Machines> {
@@ -28,7 +29,8 @@ export class Machines {
     for (const id of brokerIds) {
       const directory = `${machines.directory}/${id}`;
       await mkdir(directory);
-      if (options.hasOwnDisks) machines.#disks.set(id, stack.use(await createDisk(directory, diskBytes)));
+      if (options.disks === 'loop') machines.#disks.set(id, stack.use(await createDisk(directory, diskBytes)));
+      if (options.disks === 'cloud') machines.#disks.set(id, await createCloudDisk(stack));
     }
     return machines;
   }
@@ -46,7 +48,7 @@ export class Machines {
     return peer.address.host;
   }
 
-  diskOf(id: number): LoopDisk {
+  diskOf(id: number): LoopDisk | CloudDisk {
     const disk = this.#disks.get(id);
     if (disk === undefined) throw new Error(`machine ${id} has no disk of its own`);
     return disk;

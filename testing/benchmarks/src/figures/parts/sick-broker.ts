@@ -28,7 +28,7 @@ async function measureSystem(
 ): Promise<void> {
   // After a failure, the owner cleans up, so that the process does not exit while a disk is still mounted.
   const stack = owner.use(new AsyncDisposableStack());
-  const machines = await Machines.create(stack, { hasOwnDisks: true, logDirectory: undefined });
+  const machines = await Machines.create(stack, { disks: 'loop', logDirectory: undefined });
   const cluster = await startCluster(stack, machines, { system, binary: ownBinary, flags: [] });
   const { operator, addresses } = cluster;
   await operator.call('createTopic', addresses, 'warm-up');

@@ -60,7 +60,7 @@ export async function runScenario(
   // The first run downloads librdkafka, which must not happen beside a cluster.
   await leaderAcksCommand();
   const beganMs = Date.now();
-  const machines = await Machines.create(stack, { hasOwnDisks: true, logDirectory });
+  const machines = await Machines.create(stack, { disks: 'loop', logDirectory });
   const cluster = await startCluster(stack, machines, { system: 'streambus', binary, flags });
   const leaderAcks = await LeaderAcks.start(cluster);
   const clients: Client[] = [];
