@@ -20,7 +20,7 @@ const plan = {
   settleSeconds: readNumber('settle-seconds', values['settle-seconds'], 0),
 };
 const layout = {
-  titles: { idle: 'Three idle servers with 12 partitions' },
+  titles: { 'idle-cluster': 'Three idle servers with 12 partitions' },
   headings: { percentOfCore: '% of a core' },
 };
 

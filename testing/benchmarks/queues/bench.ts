@@ -12,6 +12,7 @@ import { type Backlog, backlogs, measureFullQueue, measureOtherKeys } from '../s
 import { measureIdleWorkers } from '../src/queues/idle-workers.ts';
 import { measureAborts, measureKeyPages, pageJobs } from '../src/queues/job-control.ts';
 import { measureLimitedKeys, measureLimitedMemory } from '../src/queues/key-rate.ts';
+import { limitedKeySizes } from '../src/queues/key-rate-sizes.ts';
 import {
   type Load,
   measureBacklog,
@@ -270,19 +271,10 @@ async function printKeyPages(): Promise<void> {
   );
 }
 
-/** Compares one limited key with many, and with a long backlog, each at two sizes that differ by a factor of ten. */
 async function printKeyRates(): Promise<void> {
   const jobs = readNumber('jobs', values.jobs ?? 1_000_000);
   const samples = readNumber('samples', values.samples ?? 500);
-  const [small, medium] = [Math.ceil(jobs / 100), Math.ceil(jobs / 10)];
-  const sizes = [
-    { keys: 1, backlog: 1 },
-    { keys: small, backlog: 1 },
-    { keys: medium, backlog: 1 },
-    { keys: 1, backlog: medium },
-    { keys: 1, backlog: jobs },
-  ];
-  const measured = await alternate(sizes, async (size) => {
+  const measured = await alternate(limitedKeySizes(jobs), async (size) => {
     const keyPlan = { ...size, samples, concurrency: plan.concurrency };
     const { cpuSeconds, otherKeys, longTurnsMs } = await measureLimitedKeys(keyPlan);
     return [cpuSeconds, ...(await measureLimitedMemory(keyPlan)), otherKeys.p50Ms, otherKeys.p99Ms, ...longTurnsMs];

@@ -8,6 +8,6 @@ it.skipIf(!hasPostgres())('inserts the rows of every contender (needs PostgreSQL
   const options = ['--jobs=600', '--tuning-jobs=20', '--rounds=1'];
   // A round ends only when all its rows are inserted.
   const { stdout } = await promisify(execFile)(process.execPath, [...program, ...options]);
-  for (const name of ['StreamBus, batches', 'pg-boss, batches', 'StreamBus, one job at a time', 'no queue'])
+  for (const name of ['streambus', 'pg-boss', 'singles', 'no-queue'])
     expect(stdout).toMatch(new RegExp(`^${name} +\\d`, 'm'));
 });

@@ -63,7 +63,7 @@ async function fill(
   bytes: number,
 ): Promise<FetchedTopic> {
   await createClusterTopic(broker.port, { name, partitions: 1, configs, replicas: [1] });
-  const load = { port: broker.port, pid: broker.pid, connections: 4, depth: 4, frame: produceFrame(name, shape) };
+  const load = { port: broker.port, pid: broker.pid, connections: 4, depth: 4, frames: [produceFrame(name, shape)] };
   let batches = 0;
   while (batches * batchBytes < bytes)
     batches += (await runProduceLoad({ ...load, warmUpMs: 0, windowMs: 500 })).requests;

@@ -48,9 +48,9 @@ export function requestFrame<A extends Api>(api: A, version: number, request: Re
   return Buffer.concat(encodeRequest(api, version, { correlationId: 1, clientId: 'bench' }, request));
 }
 
-/** Makes a topic with one partition. */
-export async function createTopic(port: number, name: string): Promise<void> {
-  const topic = { name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
+/** Creates a topic with one replica. */
+export async function createTopic(port: number, name: string, numPartitions = 1): Promise<void> {
+  const topic = { name, numPartitions, replicationFactor: 1, assignments: [], configs: [] };
   const { topics } = await callBroker(port, apis.createTopics, 5, { topics: [topic] });
   const errorCode = topics[0]?.errorCode ?? -1;
   if (errorCode !== 0) throw new Error(`topic ${name} cannot be created: error ${errorCode}`);

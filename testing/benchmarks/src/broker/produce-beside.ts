@@ -14,7 +14,7 @@ export async function produceBeside(broker: BrokerProcess, windowMs: number, dep
     pid: broker.pid,
     connections: 1,
     depth,
-    frame: produceFrame('beside', shape),
+    frames: [produceFrame('beside', shape)],
     warmUpMs: 500,
     windowMs,
   });

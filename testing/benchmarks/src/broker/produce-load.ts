@@ -11,8 +11,8 @@ export interface ProduceLoadOptions {
   readonly pid: number;
   readonly connections: number;
   readonly depth: number;
-  /** One request with its length in front. */
-  readonly frame: Buffer;
+  /** Requests of equal size, each with its length in front. The connections take them in turn. */
+  readonly frames: readonly Buffer[];
   readonly warmUpMs: number;
   readonly windowMs: number;
 }
@@ -36,12 +36,25 @@ interface Window {
   readonly latencies: Latencies;
 }
 
+/** Returns the next requests, at most `depth`, without copying them. */
+type TakeFrames = (count: number) => Buffer;
+
+function cycleFrames({ frames, depth }: ProduceLoadOptions): TakeFrames {
+  const cycles = 1 + Math.ceil(depth / frames.length);
+  const bytes = Buffer.concat(Array.from({ length: cycles }, () => frames).flat());
+  const frameBytes = bytes.length / (cycles * frames.length);
+  let next = 0;
+  return (count) => {
+    const start = next * frameBytes;
+    next = (next + count) % frames.length;
+    return bytes.subarray(start, start + count * frameBytes);
+  };
+}
+
 /** One connection that keeps `depth` requests under way. It counts responses by their bytes: all have the length of the first. */
 class LoadConnection {
   readonly #socket: Socket;
-  /** The request, `depth` times. */
-  readonly #frames: Buffer;
-  readonly #frameBytes: number;
+  readonly #takeFrames: TakeFrames;
   readonly #window: Window;
   /** When each request under way was sent; a ring, since responses come in order. */
   readonly #sentMs: Float64Array;
@@ -54,10 +67,9 @@ class LoadConnection {
   responseCount = 0;
   lastResponse: Buffer = Buffer.alloc(0);
 
-  constructor(socket: Socket, options: ProduceLoadOptions, frames: Buffer, window: Window) {
+  constructor(socket: Socket, options: ProduceLoadOptions, takeFrames: TakeFrames, window: Window) {
     this.#socket = socket;
-    this.#frames = frames;
-    this.#frameBytes = options.frame.length;
+    this.#takeFrames = takeFrames;
     this.#sentMs = new Float64Array(options.depth);
     this.#window = window;
     socket.on('data', (chunk) => this.#onData(chunk));
@@ -83,7 +95,7 @@ class LoadConnection {
       this.#sentMs[(this.#oldest + this.#underWay + index) % this.#sentMs.length] = now;
     }
     this.#underWay += count;
-    this.#socket.write(this.#frames.subarray(0, count * this.#frameBytes));
+    this.#socket.write(this.#takeFrames(count));
   }
 
   #onData(chunk: Buffer): void {
@@ -116,8 +128,8 @@ class LoadConnection {
 export async function runProduceLoad(options: ProduceLoadOptions): Promise<ProduceLoadResult> {
   const window: Window = { isOpen: false, requests: 0, latencies: new Latencies() };
   const sockets = await Promise.all(Array.from({ length: options.connections }, () => connectTo(options.port)));
-  const frames = Buffer.concat(Array.from({ length: options.depth }, () => options.frame));
-  const connections = sockets.map((socket) => new LoadConnection(socket, options, frames, window));
+  const takeFrames = cycleFrames(options);
+  const connections = sockets.map((socket) => new LoadConnection(socket, options, takeFrames, window));
   for (const connection of connections) connection.start();
   await sleep(options.warmUpMs);
   const openedMs = performance.now();

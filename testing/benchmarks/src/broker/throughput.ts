@@ -80,7 +80,15 @@ async function compareShape(
 /** Measures one response with its length prefix, which also shows that the broker responds. */
 async function responseBytesOf({ port, pid }: BrokerProcess, shape: Shape): Promise<number> {
   await createTopic(port, 'load-0');
-  const load = { port, pid, connections: 1, depth: 1, frame: produceFrame('load-0', shape), warmUpMs: 0, windowMs: 1 };
+  const load = {
+    port,
+    pid,
+    connections: 1,
+    depth: 1,
+    frames: [produceFrame('load-0', shape)],
+    warmUpMs: 0,
+    windowMs: 1,
+  };
   const { lastResponses } = await runProduceLoad(load);
   await deleteTopic(port, 'load-0');
   return 4 + (lastResponses[0]?.length ?? 0);
@@ -104,7 +112,15 @@ function loadOnce(
   plan: Plan,
 ): Promise<ProduceLoadResult> {
   const { warmUpMs, windowMs } = plan;
-  return runProduceLoad({ port, pid, connections: connectionCount, depth: shape.depth, frame, warmUpMs, windowMs });
+  return runProduceLoad({
+    port,
+    pid,
+    connections: connectionCount,
+    depth: shape.depth,
+    frames: [frame],
+    warmUpMs,
+    windowMs,
+  });
 }
 
 function figures(rounds: readonly ProduceLoadResult[], frame: Buffer, shape: Shape): ProduceFigures {
@@ -166,7 +182,7 @@ async function fill({ port, pid }: BrokerProcess, shape: Shape): Promise<Fetched
       pid,
       connections: connectionCount,
       depth: shape.depth,
-      frame: produceFrame(topic, shape),
+      frames: [produceFrame(topic, shape)],
       warmUpMs: 0,
       windowMs: 200,
     });

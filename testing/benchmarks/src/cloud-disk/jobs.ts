@@ -42,11 +42,13 @@ export async function measure(context: PartContext, plan: Plan = usualPlan): Pro
     const id = callers === 1 ? 'cloud-jobs-lone' : 'cloud-jobs';
     // Only the first load finds a new server, and only brokers compile their code.
     const isCold = ({ name }: System): boolean => callers > 1 && (name === 'streambus' || !(name in starts));
-    for (const system of systems) {
+    // A lone caller's adds cannot be joined.
+    const compared = systems.filter(({ name }) => callers > 1 || name !== 'graphile-batched');
+    for (const system of compared) {
       const limits = plan.warmUp ?? (isCold(system) ? coldLimits : shortLimits);
       await recorder.warmUp(`${system.name} in ${id}`, limits, () => runJobs(system, callers, windowMs / 5));
     }
-    await recorder.compare(id, plan.rounds, systems, async (system) => {
+    await recorder.compare(id, plan.rounds, compared, async (system) => {
       const latency = system.disk.measureLatency();
       const { perSecond, addsPerSecond, p50Ms, p99Ms, deviceWrites } = await runJobs(system, callers, windowMs);
       const p50InOverwrites = p50Ms / latency.overwriteMs;

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { renderDocuments } from './documents.ts';
 import { publishedFile, readResults } from './results.ts';
-import { partNames } from './run/parts.ts';
 
 const results = readResults(publishedFile);
 
@@ -11,7 +10,11 @@ it('the published figures are not those of a quick run', () => {
 });
 
 it('every published part has completed', () => {
-  expect(partNames.filter((name) => !results.parts[name]?.isComplete)).toEqual([]);
+  expect(Object.keys(results.parts).filter((name) => !results.parts[name]?.isComplete)).toEqual([]);
+});
+
+it('the result file has every figure that a document shows', () => {
+  for (const [path, content] of renderDocuments(results)) expect(content, path).not.toMatch(/\| +not measured|NaN/);
 });
 
 it('the documents have the figures of the result file', () => {

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findings } from '../sick-broker/scenarios/findings.ts';
 import { drawDisruptions } from './chart.ts';
-import { formatRounds, formatTable, readRow, renderSlower, renderTable } from './render.ts';
+import { formatRounds, formatTable, readRow, renderGrid, renderSlower, renderTable } from './render.ts';
 import type { Results } from './results.ts';
-import { brokerFailures, headlines, rates, tables } from './tables.ts';
+import { brokerFailures, grids, headlines, rates, tables } from './tables.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 const pages = [
@@ -19,6 +19,7 @@ const block = /(?<=<!-- figures: (\S+) -->\n).*?(?=<!-- end of figures -->)/gs;
 export function renderDocuments(results: Results): Map<string, string> {
   const blocks = new Map([
     ...Object.entries(tables).map(([name, table]) => [name, renderTable(results, table)] as const),
+    ...Object.entries(grids).map(([name, grid]) => [name, renderGrid(results, grid)] as const),
     ['setup', renderSetup(results)],
     ['headlines', renderHeadlines(results)],
     ['broker-failure', renderBrokerFailure(results)],

@@ -1,6 +1,6 @@
 import { median } from '../statistics.ts';
 import { findComparison, type Results } from './results.ts';
-import { type Row, rates, type Table } from './tables.ts';
+import { type Cell, cpuTimes, type Grid, type Row, rates, type Table } from './tables.ts';
 
 const twoDigits = new Intl.NumberFormat('en', { minimumSignificantDigits: 2, maximumSignificantDigits: 2 });
 
@@ -13,14 +13,16 @@ export function formatRounds(values: readonly number[]): string {
   return values.length === 1 ? `${middle}` : `${middle} (${lowest}–${highest})`;
 }
 
-export function readRow(results: Results, { comparison, figure, peer }: Row, table?: Table) {
-  const valuesOf = (system = ''): number[] =>
-    (findComparison(results, comparison)[system] ?? []).map(({ [figure]: value }) => {
-      if (typeof value !== 'number') throw new Error(`a round of ${system} in ${comparison} has no ${figure}`);
-      return value;
-    });
-  const ours = valuesOf('streambus');
-  const theirs = valuesOf(peer ?? table?.peer?.system);
+function readCell(results: Results, { comparison, figure, system = 'streambus' }: Cell): number[] {
+  return (findComparison(results, comparison)[system] ?? []).map(({ [figure]: value }) => {
+    if (typeof value !== 'number') throw new Error(`a round of ${system} in ${comparison} has no ${figure}`);
+    return value;
+  });
+}
+
+export function readRow(results: Results, row: Row, table?: Table) {
+  const ours = readCell(results, row);
+  const theirs = readCell(results, { ...row, system: row.peer ?? table?.peer?.system ?? '' });
   const ratios = theirs.map((value, round) => (ours[round] ?? Number.NaN) / value);
   return { ours, theirs, ratios };
 }
@@ -35,6 +37,13 @@ export function renderTable(results: Results, table: Table): string {
   return formatTable(headings, rows);
 }
 
+export function renderGrid(results: Results, { headings, rows }: Grid): string {
+  return formatTable(
+    headings,
+    rows.map(({ label, cells }) => [label, ...cells.map((cell) => formatRounds(readCell(results, cell)))]),
+  );
+}
+
 /** Lists every row whose median ratio favors the peer. */
 export function renderSlower(results: Results, tables: readonly Table[]): string {
   const lines = tables.flatMap((table) =>
@@ -43,7 +52,8 @@ export function renderSlower(results: Results, tables: readonly Table[]): string
       const isRate = rates.has(row.figure);
       if (!(isRate ? median(ratios) < 1 : median(ratios) > 1)) return [];
       const withoutUnit = row.label.replace(/, [^,]+$/, '');
-      return `- **${table.title}**, ${withoutUnit}: ${formatRounds(ratios)} times ${isRate ? 'the rate' : 'as long'}.`;
+      const cost = cpuTimes.has(row.figure) ? 'the CPU time' : 'as long';
+      return `- **${table.title}**, ${withoutUnit}: ${formatRounds(ratios)} times ${isRate ? 'the rate' : cost}.`;
     }),
   );
   return lines.join('\n') || 'No median above favors the other system.';

@@ -1,3 +1,5 @@
+import { limitedKeySizes } from '../queues/key-rate-sizes.ts';
+
 /** Which figures of the result file the documentation shows, and what it calls them. */
 export interface Row {
   readonly label: string;
@@ -5,6 +7,8 @@ export interface Row {
   readonly figure: string;
   /** The system in the result file that StreamBus is compared with, if it is not the table's. */
   readonly peer?: string;
+  /** Default: `streambus`. */
+  readonly system?: string;
 }
 
 export interface Table {
@@ -14,18 +18,73 @@ export interface Table {
   readonly rows: readonly Row[];
 }
 
+/** A table without ratios, whose columns are different figures. */
+export interface Grid {
+  readonly headings: readonly string[];
+  readonly rows: readonly { readonly label: string; readonly cells: readonly Cell[] }[];
+}
+
+export type Cell = Pick<Row, 'comparison' | 'figure' | 'system'>;
+
 /** Higher is better for these figures, and lower for all others. */
 export const rates: ReadonlySet<string> = new Set(['perSecond', 'produced', 'consumed']);
+
+export const cpuTimes: ReadonlySet<string> = new Set(['cpuUs', 'percentOfCore']);
 
 function row(label: string, comparison: string, figure = 'perSecond', peer?: string): Row {
   return { label, comparison, figure, ...(peer !== undefined && { peer }) };
 }
 
 const kafka = { system: 'kafka', heading: 'Apache Kafka' };
+const nats = { system: 'nats', heading: 'NATS' };
 const faults = { crash: 'crash', starved: 'starved process', silent: 'silent machine' };
 const otherClients = { kafkajs: 'kafkajs', platformatic: '@platformatic/kafka', librdkafka: 'librdkafka' };
 
+const otherQueues = {
+  bullmq: 'BullMQ',
+  'pg-boss': 'pg-boss',
+  'pg-boss-polling': 'pg-boss without `NOTIFY`',
+  graphile: 'Graphile Worker',
+};
+const loneCloudCaller = [
+  row('lone caller, records/s', 'cloud-records-lone'),
+  row('lone caller: median latency, ms', 'cloud-records-lone', 'p50Ms'),
+  row('lone caller: median latency, synced overwrites', 'cloud-records-lone', 'p50InOverwrites'),
+  row('lone caller: p99 latency, ms', 'cloud-records-lone', 'p99Ms'),
+];
+
 export const tables = {
+  'cloud-nats': {
+    title: 'Records on the cloud disk, beside NATS',
+    peer: nats,
+    rows: [
+      row('1 partition and 1 stream, records/s', 'cloud-records-1'),
+      row('12 partitions and 12 streams, records/s', 'cloud-records-12'),
+      row('12 partitions and 1 stream, records/s', 'cloud-records-12', 'perSecond', 'nats-one-stream'),
+      ...loneCloudCaller,
+    ],
+  },
+  'cloud-kafka': {
+    title: 'Records on the cloud disk, beside Kafka',
+    peer: kafka,
+    rows: [
+      row('1 partition, records/s', 'cloud-records-1'),
+      row('12 partitions, records/s', 'cloud-records-12'),
+      ...loneCloudCaller,
+    ],
+  },
+  'cloud-jobs': {
+    title: 'Jobs on the cloud disk',
+    peer: { system: 'bullmq', heading: 'other queue' },
+    rows: [
+      ...Object.entries({ ...otherQueues, 'graphile-batched': 'Graphile Worker with joined adds' }).map(
+        ([peer, name]) => row(`50 callers beside ${name}, jobs/s`, 'cloud-jobs', 'perSecond', peer),
+      ),
+      ...Object.entries(otherQueues).map(([peer, name]) =>
+        row(`lone caller beside ${name}, jobs/s`, 'cloud-jobs-lone', 'perSecond', peer),
+      ),
+    ],
+  },
   'kafka-defaults': {
     title: 'Kafka with defaults',
     peer: kafka,
@@ -67,7 +126,7 @@ export const tables = {
   },
   nats: {
     title: 'NATS JetStream',
-    peer: { system: 'nats', heading: 'NATS' },
+    peer: nats,
     rows: [
       row('1 partition and 1 stream, records/s', 'callers-1'),
       ...[12, 100].map((count) => row(`${count} partitions and ${count} streams, records/s`, `callers-${count}`)),
@@ -87,6 +146,14 @@ export const tables = {
       row('lone caller, jobs/s', 'jobs-lone'),
       row('median latency, ms', 'jobs-latency', 'p50Ms'),
       row('p99 latency, ms', 'jobs-latency', 'p99Ms'),
+    ],
+  },
+  batches: {
+    title: 'Batches of jobs',
+    peer: { system: 'pg-boss', heading: "pg-boss's batches" },
+    rows: [
+      row('`workBatches`, rows/s', 'batches'),
+      { ...row('`work` with one insert for each job, rows/s', 'batches'), system: 'singles' },
     ],
   },
   client: {
@@ -133,12 +200,52 @@ export const tables = {
       ]),
     ],
   },
+  idle: {
+    title: 'An idle cluster',
+    peer: nats,
+    rows: [row('three servers, % of a core', 'idle-cluster', 'percentOfCore')],
+  },
+  requests: {
+    title: 'One record per request',
+    peer: { system: 'flat', heading: 'lower bound' },
+    rows: [row('100 partitions, µs of CPU time per record', 'single-records', 'cpuUs')],
+  },
   'new-brokers': {
     title: 'New brokers',
     peer: { system: 'warm', heading: 'when warm' },
     rows: [row('from second 3 to second 7 of the load, records/s', 'new-brokers')],
   },
 } satisfies Record<string, Table>;
+
+function cellsOf(comparison: string, figures: readonly string[], system = 'streambus'): Cell[] {
+  return figures.map((figure) => ({ comparison, figure, system }));
+}
+
+export const grids = {
+  disks: {
+    headings: ['', 'synced overwrite, ms', 'synced append, ms'],
+    rows: [
+      { label: 'cloud disk', cells: cellsOf('cloud-records-lone', ['overwriteMs', 'appendMs']) },
+      { label: 'fast disk', cells: cellsOf('disk', ['overwriteMs', 'appendMs'], 'local') },
+    ],
+  },
+  'key-rate': {
+    headings: [
+      'limited keys × jobs waiting in each',
+      'CPU time, s',
+      'median latency, ms',
+      'p99 latency, ms',
+      'live memory, MiB',
+    ],
+    rows: limitedKeySizes().map(({ keys, backlog }) => ({
+      label: `${keys.toLocaleString('en')} × ${backlog.toLocaleString('en')}`,
+      cells: [
+        ...cellsOf(`key-rate-${keys}-${backlog}`, ['cpuSeconds', 'p50Ms', 'p99Ms']),
+        ...cellsOf(`key-memory-${keys}-${backlog}`, ['liveMiB']),
+      ],
+    })),
+  },
+} satisfies Record<string, Grid>;
 
 /** The ratios in the repository's README. */
 export const headlines: readonly Row[] = [

@@ -35,7 +35,7 @@ export async function measure({ recorder, stack, directory }: PartContext, plan:
   const meters = Array.from(clusters, ([name, { pids }]) => ({ name, readPercent: watchCoreShare(pids) }));
   for (let round = 0; round < recorder.size(plan.rounds, 1); round++) {
     await sleep(recorder.size(20_000, 2000));
-    for (const { name, readPercent } of meters) recorder.add('idle', name, { percentOfCore: readPercent() });
+    for (const { name, readPercent } of meters) recorder.add('idle-cluster', name, { percentOfCore: readPercent() });
   }
 }
 

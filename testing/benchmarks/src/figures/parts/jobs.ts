@@ -26,7 +26,7 @@ export async function measure({ recorder, stack, directory }: PartContext): Prom
       await recorder.warmUp(`${system.name} with ${load} jobs`, limits, () => run(system, load));
     await recorder.compare(`jobs-${load}`, 5, systems, (system) => run(system, load));
   }
-  await recorder.compare('jobs-lone', 3, systems, (system) => run(system, 'plain', { callers: 1, concurrency: 1 }));
+  await recorder.compare('jobs-lone', 5, systems, (system) => run(system, 'plain', { callers: 1, concurrency: 1 }));
   await recorder.compare('jobs-latency', 3, systems, async (system) => {
     const { p50Ms, p99Ms } = await measureLatency(system, plan);
     return { p50Ms, p99Ms };

@@ -1,7 +1,14 @@
 /** The parts in the order in which they run. One that exceeds its time limit is stopped, and counts as failed. */
 export const parts = {
+  disk: { limitMinutes: 1, load: () => import('../parts/disk.ts') },
+  'cloud-records': { limitMinutes: 18, load: () => import('../../cloud-disk/records.ts') },
+  'cloud-jobs': { limitMinutes: 15, load: () => import('../../cloud-disk/jobs.ts') },
+  idle: { limitMinutes: 4, load: () => import('../../idle/measure.ts') },
+  requests: { limitMinutes: 4, load: () => import('../parts/requests.ts') },
   callers: { limitMinutes: 8, load: () => import('../parts/callers.ts') },
   jobs: { limitMinutes: 6, load: () => import('../parts/jobs.ts') },
+  batches: { limitMinutes: 8, load: () => import('../../batches/measure.ts') },
+  'key-rate': { limitMinutes: 8, load: () => import('../parts/key-rate.ts') },
   sustained: { limitMinutes: 25, load: () => import('../parts/sustained.ts') },
   kafka: { limitMinutes: 8, load: () => import('../parts/kafka.ts') },
   client: { limitMinutes: 5, load: () => import('../parts/client.ts') },
