@@ -1,5 +1,6 @@
 import { runOrThrow } from '@streambus-testing/harness';
 import { connect } from '../clients/streambus-package.ts';
+import { type CloudDisk, createCloudDisk } from '../disks/cloud-disk.ts';
 import { notePackageVersion, type PartContext } from '../figures/part.ts';
 import { startBullMq } from '../queues/bullmq.ts';
 import type { Contender, WorkQueue } from '../queues/contender.ts';
@@ -9,7 +10,6 @@ import { startPgBoss } from '../queues/pg-boss.ts';
 import { startStreamBus } from '../queues/streambus.ts';
 import { runCallers } from '../small-requests/callers.ts';
 import { coldLimits, shortLimits } from '../warm-up.ts';
-import { type CloudDisk, createCloudDisk } from './disk.ts';
 import { jobSystems, type Plan, usualPlan } from './plan.ts';
 
 interface System {

@@ -1,5 +1,6 @@
 import { mkdir, mkdtemp, symlink } from 'node:fs/promises';
 import { runOrThrow } from '@streambus-testing/harness';
+import { type CloudDisk, createCloudDisk } from '../disks/cloud-disk.ts';
 import { noteKafkaVersion, type PartContext } from '../figures/part.ts';
 import { runCallers, timeAcknowledgement } from '../small-requests/callers.ts';
 import { startKafka } from '../small-requests/kafka.ts';
@@ -8,7 +9,6 @@ import { findNats } from '../small-requests/nats-servers.ts';
 import type { ReplicatedSystem } from '../small-requests/replicated-system.ts';
 import { startStreamBus } from '../small-requests/streambus.ts';
 import { coldLimits, shortLimits, type WarmUpLimits } from '../warm-up.ts';
-import { type CloudDisk, createCloudDisk } from './disk.ts';
 import { type Plan, usualPlan } from './plan.ts';
 
 interface Cluster {

@@ -2,8 +2,8 @@ import { appendFile, mkdir } from 'node:fs/promises';
 import type { ClientCommand } from '@streambus-testing/ecosystem';
 import { type LineProcess, makeTemporaryDirectory, startLineProcess } from '@streambus-testing/harness';
 import { Namespaces } from '@streambus-testing/namespaces';
-import { type CloudDisk, createCloudDisk } from '../cloud-disk/disk.ts';
-import { createDisk, type LoopDisk } from './loop-disk.ts';
+import { type CloudDisk, createCloudDisk } from '../disks/cloud-disk.ts';
+import { createDisk, type LoopDisk } from '../disks/loop-disk.ts';
 import { brokerIds, clientsId } from './plan.ts';
 
 const diskBytes = 4 * 2 ** 30;

@@ -1,4 +1,4 @@
-import { measureLatency } from '../../cloud-disk/disk.ts';
+import { measureLatency } from '../../disks/cloud-disk.ts';
 import type { PartContext } from '../part.ts';
 
 /** The latency of the machine's own disk. The parts with cloud disks measure theirs before each round. */

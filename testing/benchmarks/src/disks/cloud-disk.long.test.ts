@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { runOrThrow, skipMissing } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
-import { createCloudDisk } from './disk.ts';
+import { createCloudDisk } from './cloud-disk.ts';
 
 it.for([{}, { writesPerSecond: 3000, isLarge: true }])(
   'counts synced writes, and leaves nothing behind: %o (needs root, nbdkit and nbdfuse)',
