@@ -1,6 +1,7 @@
-import { rethrowProgrammingError } from '@streambus/runtime';
+import { delay, rethrowProgrammingError } from '@streambus/runtime';
 import { seedRange } from '@streambus/runtime/seeds';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { WritePacer } from '../src/log/write-pacer.ts';
 import { accept, createWorld, gzip, type HeldJob, lockMs, reject, release, type World } from './world.ts';
 
 const seeds = seedRange(2);
@@ -56,6 +57,22 @@ class Clients {
     }
     this.#held.push(...jobs);
     return jobs;
+  }
+
+  /** Awaits one add after the other, beside a worker. Changes of jobs then wait for the next add. */
+  async addInTurn(count: number): Promise<void> {
+    const working: Promise<unknown>[] = [];
+    for (let index = 0; index < count; index++) {
+      await delay(this.#world.clock, 0.2);
+      const adding = this.#add();
+      working.push(
+        this.fetch()
+          .then(() => this.#acknowledge())
+          .catch(rethrowProgrammingError),
+      );
+      await adding.catch(rethrowProgrammingError);
+    }
+    await Promise.all(working);
   }
 
   /** Ends the backlog, behind which no job is moved. */
@@ -130,6 +147,22 @@ class Clients {
   }
 }
 
+/** Compares the jobs, once all leases have ended, with what the clients were told. */
+async function expectKnownJobs(world: World, clients: Clients, seed: number) {
+  await world.clock.advance(2 * lockMs);
+  const jobs = await world.clock.until(world.list());
+  const present = new Set(jobs.map(({ value }) => value));
+  const wrong = [...clients.known].filter(([value, { isAdded, mayBeGone, isGone }]) =>
+    present.has(value) ? isGone || isAdded === false : isAdded && !mayBeGone,
+  );
+  expect([...wrong, ...clients.violations], `TEST_SEED=${seed}`).toEqual([]);
+  expect(present.size).toBe(jobs.length);
+  for (const { value, state, error } of jobs)
+    if (state === 'failed') expect(error).toMatch(new RegExp(`^${value} failed$|lease ended`));
+  expect(world.logger.lines).toEqual([]);
+  return jobs;
+}
+
 it('a new leader has the jobs of the old one, and none is lost, resurrected or early', async () => {
   let runsWithMoves = 0;
   for (const seed of seeds) {
@@ -157,18 +190,33 @@ it('a new leader has the jobs of the old one, and none is lost, resurrected or e
       world.failOver();
       expect(await clock.until(world.list()), `TEST_SEED=${seed}, round ${round}`).toEqual(before);
     }
-    await clock.advance(2 * lockMs);
-    const jobs = await clock.until(world.list());
-    const present = new Set(jobs.map(({ value }) => value));
-    const wrong = [...clients.known].filter(([value, { isAdded, mayBeGone, isGone }]) =>
-      present.has(value) ? isGone || isAdded === false : isAdded && !mayBeGone,
-    );
-    expect([...wrong, ...clients.violations], `TEST_SEED=${seed}`).toEqual([]);
-    expect(present.size).toBe(jobs.length);
-    for (const { value, state, error } of jobs)
-      if (state === 'failed') expect(error).toMatch(new RegExp(`^${value} failed$|lease ended`));
+    const jobs = await expectKnownJobs(world, clients, seed);
     if (world.partition.logStartOffset > (jobs[0]?.origin ?? 0)) runsWithMoves++;
-    expect(world.logger.lines).toEqual([]);
   }
   if (seeds.length > 1) expect(runsWithMoves).toBeGreaterThan(seeds.length / 2);
+});
+
+it('a new leader has the jobs of the old one, also if changes were waiting for an add', async () => {
+  using hold = vi.spyOn(WritePacer.prototype, 'hold');
+  for (const seed of seeds) {
+    await using world = await createWorld(seed, {}, { diskDelayMs: 2, segmentBytes: 64 * 1024 });
+    const { clock, random } = world;
+    const clients = new Clients(world);
+    hold.mockClear();
+    for (let round = 0; round < 8; round++) {
+      const running: Promise<unknown>[] = [clients.addInTurn(30)];
+      for (let step = 0; step < 6; step++) {
+        await clock.advance(random.below(200) / 10);
+        if (random.below(6) === 0) world.failOver();
+        else running.push(clients.act().catch(rethrowProgrammingError));
+      }
+      await clock.until(Promise.all(running));
+      await clock.until(clients.drain());
+    }
+    await expectKnownJobs(world, clients, seed);
+    expect(
+      hold.mock.results.some(({ value }) => value !== undefined),
+      `waits, TEST_SEED=${seed}`,
+    ).toBe(true);
+  }
 });
