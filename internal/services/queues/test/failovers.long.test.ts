@@ -197,26 +197,31 @@ it('a new leader has the jobs of the old one, and none is lost, resurrected or e
 });
 
 it('a new leader has the jobs of the old one, also if changes were waiting for an add', async () => {
-  using hold = vi.spyOn(WritePacer.prototype, 'hold');
+  const { hold } = WritePacer.prototype;
+  using spy = vi.spyOn(WritePacer.prototype, 'hold');
   for (const seed of seeds) {
     await using world = await createWorld(seed, {}, { diskDelayMs: 2, segmentBytes: 64 * 1024 });
     const { clock, random } = world;
     const clients = new Clients(world);
-    hold.mockClear();
-    for (let round = 0; round < 8; round++) {
-      const running: Promise<unknown>[] = [clients.addInTurn(30)];
-      for (let step = 0; step < 6; step++) {
-        await clock.advance(random.below(200) / 10);
-        if (random.below(6) === 0) world.failOver();
-        else running.push(clients.act().catch(rethrowProgrammingError));
+    let failovers = 0;
+    spy.mockImplementation(function (this: WritePacer) {
+      const held = hold.call(this);
+      if (held === undefined || random.below(4) > 0) return held;
+      failovers++;
+      clock.setTimer(random.below(10) / 10, world.failOver);
+      return held;
+    });
+    for (let round = 0; round < 12; round++) {
+      const running: Promise<unknown>[] = [clients.addInTurn(40)];
+      for (let step = 0; step < 4; step++) {
+        await clock.advance(random.below(300) / 10);
+        running.push(clients.act().catch(rethrowProgrammingError));
       }
       await clock.until(Promise.all(running));
+      await clock.advance(10);
       await clock.until(clients.drain());
     }
     await expectKnownJobs(world, clients, seed);
-    expect(
-      hold.mock.results.some(({ value }) => value !== undefined),
-      `waits, TEST_SEED=${seed}`,
-    ).toBe(true);
+    expect(failovers, `failovers, TEST_SEED=${seed}`).toBeGreaterThan(0);
   }
 });
