@@ -4,4 +4,5 @@
  * @packageDocumentation
  */
 
+export { allowRest } from './driver/resting-ticker.ts';
 export { type ReplayedDirectory, replayDirectory } from './start/replay-directory.ts';

@@ -113,6 +113,7 @@ export {
   type TlsServerOptions,
   tlsProtocols,
 } from './ports/tls-server.ts';
+export { alignedDelayMs } from './tools/aligned-delay.ts';
 export { Backoff, type BackoffBounds, backoffMs } from './tools/backoff.ts';
 export { ByteRate } from './tools/byte-rate.ts';
 export { Closers } from './tools/closers.ts';

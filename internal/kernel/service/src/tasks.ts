@@ -1,4 +1,11 @@
-import { type Clock, type Logger, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
+import {
+  alignedDelayMs,
+  type Clock,
+  type Logger,
+  reportIfProgrammingError,
+  type Timer,
+  toError,
+} from '@streambus/runtime';
 
 /** A value that is created at its first use. Concurrent callers share one attempt, and the next call retries a failed one. */
 export class Lazy<Value> {
@@ -57,7 +64,7 @@ export function every(
       reportIfProgrammingError(thrown);
       if (!isStopped) logger.warn({ err: toError(thrown) }, `cannot ${description}; retrying`);
     }
-    if (!isStopped) timer = clock.setTimer(intervalMs, run);
+    if (!isStopped) timer = clock.setTimer(alignedDelayMs(clock, intervalMs), run);
   }
   return () => {
     isStopped = true;

@@ -79,6 +79,7 @@ export class CoreLoop implements SupervisedLoop {
   #ended = false;
   #turnScheduled = false;
   #pumpScheduled = false;
+  #dropsHeartbeats = false;
   /** Tries a postponed membership change again. There is at most one; further ones are refused. */
   #retryChange: (() => void) | undefined;
   #begunWrites = 0;
@@ -120,6 +121,7 @@ export class CoreLoop implements SupervisedLoop {
   propose(bytes: Uint8Array, ownBytes: number, signal?: AbortSignal, stamp?: SessionStamp): Promise<ProposalResponse> {
     const refusal = this.#parts.refusal();
     if (refusal !== undefined) throw refusal;
+    this.#parts.ticker.wake();
     const result = this.#parts.proposals.add(bytes, ownBytes, signal, stamp);
     this.scheduleTurn();
     return result;
@@ -131,7 +133,7 @@ export class CoreLoop implements SupervisedLoop {
     this.#turnScheduled = true;
     this.#parts.clock.nextTurn(() => {
       this.#turnScheduled = false;
-      this.enter(() => {
+      this.#enterAtRest(() => {
         this.#routeProposals();
         this.reads.ask();
       });
@@ -249,7 +251,7 @@ export class CoreLoop implements SupervisedLoop {
       for (const message of messages) {
         if (message.to === localAppendThread) this.#write(message);
         else if (message.to === localApplyThread) this.#onCommitted(message);
-        else this.#deliver(message);
+        else if (!this.#dropsHeartbeats || message.type !== MessageType.heartbeat) this.#deliver(message);
       }
     }
     this.reads.release(this.applied);
@@ -475,6 +477,12 @@ export class CoreLoop implements SupervisedLoop {
 
   /** Gives input to the core, then handles its output. An exception makes the node fail. */
   enter(input: () => void): void {
+    this.#parts.ticker.wake();
+    this.#enterAtRest(input);
+  }
+
+  /** The same, but a resting node goes on resting. */
+  #enterAtRest(input: () => void): void {
     if (this.#ended) return;
     try {
       input();
@@ -484,8 +492,13 @@ export class CoreLoop implements SupervisedLoop {
     }
   }
 
-  /** Gives input to the core, and handles the output once for all input of the same turn. */
-  enterSoon(input: () => void): void {
+  /**
+   * Gives input to the core, and handles the output once for all input of the same turn.
+   *
+   * @param isRoutine - an idle cluster has such input too, so it does not end a rest
+   */
+  enterSoon(input: () => void, isRoutine = false): void {
+    if (!isRoutine) this.#parts.ticker.wake();
     if (this.#ended) return;
     try {
       input();
@@ -497,8 +510,17 @@ export class CoreLoop implements SupervisedLoop {
     this.#pumpScheduled = true;
     queueMicrotask(() => {
       this.#pumpScheduled = false;
-      this.enter(() => {});
+      this.#enterAtRest(() => {});
     });
+  }
+
+  /** Ticks the core, but drops the heartbeats of that tick. Those that a read is waiting for are sent first. */
+  tickSilently(): void {
+    this.#pump();
+    this.#raft.tick();
+    this.#dropsHeartbeats = true;
+    this.#pump();
+    this.#dropsHeartbeats = false;
   }
 
   /** Retries or fails the reads and proposals that wait for another node. */

@@ -26,8 +26,9 @@ export class FileWatch {
     this.#dueMs = parts.clock.monotonicMs() + intervalMs;
   }
 
-  onTick(): void {
-    if (this.#checking !== undefined || this.#parts.clock.monotonicMs() < this.#dueMs) return;
+  /** @param gapMs - how long the next tick may take, if ticks are irregular */
+  onTick(gapMs = 0): void {
+    if (this.#checking !== undefined || this.#parts.clock.monotonicMs() + gapMs < this.#dueMs) return;
     this.#checking = this.#check().finally(() => {
       this.#checking = undefined;
       this.#dueMs = this.#parts.clock.monotonicMs() + intervalMs;

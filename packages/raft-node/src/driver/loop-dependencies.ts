@@ -10,6 +10,7 @@ import type { PendingProposals } from '../proposals/pending-proposals.ts';
 import type { ProposalReview } from '../proposals/proposal-review.ts';
 import type { SessionedStateMachine } from '../sessions/sessioned-state-machine.ts';
 import type { ReplicaStorage } from '../storage/replica-storage.ts';
+import type { RestingTicker } from './resting-ticker.ts';
 import type { RaftNodeSettings } from './settings.ts';
 
 /** What a `Replica` gives to its `CoreLoop` and `Supervisor`. */
@@ -29,6 +30,7 @@ export interface LoopDependencies {
   /** Undefined for storage in memory. */
   readonly directory: string | undefined;
   readonly clock: Clock;
+  readonly ticker: Pick<RestingTicker, 'catchUp' | 'wake'>;
   readonly random: Random;
   readonly logger: Logger;
   readonly observer: RaftNodeObserver;

@@ -52,12 +52,12 @@ import { FileWatch } from './file-watch.ts';
 import { MembershipCalls } from './membership-calls.ts';
 import { openStorage, restoreOrClose, warnOfIgnoredMembers } from './open-storage.ts';
 import { proposeRules, readSessionOptions } from './proposal-options.ts';
+import { mayRest, RestingTicker } from './resting-ticker.ts';
 import { hasResumed, idleCommitSaver, resumesAtCommit } from './resume.ts';
 import { serializable } from './serializable-status.ts';
 import { foundsAlone, type RaftNodeSettings } from './settings.ts';
 import type { StartGate } from './start-gate.ts';
 import type { Supervisor } from './supervisor.ts';
-import { type StopTicker, startTicker } from './ticker.ts';
 
 const maxAppendBytes = 1024 * 1024;
 
@@ -75,7 +75,7 @@ interface Running {
   readonly loop: CoreLoop;
   readonly supervisor: Supervisor;
   readonly files: FileWatch;
-  readonly stopTicker: StopTicker;
+  readonly ticker: RestingTicker;
 }
 
 /** Implements the public interface of a node: start and stop, proposals, sessions. {@link CoreLoop} does the work. */
@@ -428,7 +428,20 @@ export class Replica implements RaftNode {
       },
       { storage: storage.view, random, logger: this.#logger },
     );
+    const ticker: RestingTicker = new RestingTicker({
+      tickIntervalMs: settings.tickIntervalMs,
+      electionTimeoutTicks: settings.electionTimeoutTicks,
+      clock,
+      onTick: (isReplayed) => {
+        supervisor.tick(isReplayed);
+        files.onTick(ticker.gapMs);
+        saveIdleCommit?.();
+        exchange.onTick?.();
+      },
+      isCalm: () => mayRest(this) && supervisor.isCalm,
+    });
     const loop = new CoreLoop({
+      ticker,
       settings,
       raft,
       storage,
@@ -469,13 +482,7 @@ export class Replica implements RaftNode {
     const saveIdleCommit = this.#resumesAtCommit
       ? idleCommitSaver(raft, storage, settings.electionTimeoutTicks)
       : undefined;
-    const stopTicker = startTicker(clock, settings.tickIntervalMs, () => {
-      supervisor.tick();
-      files.onTick();
-      saveIdleCommit?.();
-      exchange.onTick?.();
-    });
-    const running = { raft, storage, loop, supervisor, files, stopTicker };
+    const running = { raft, storage, loop, supervisor, files, ticker };
     return running;
   }
 
@@ -487,7 +494,7 @@ export class Replica implements RaftNode {
     this.#phase = 'stopped';
     this.#network?.stop();
     running?.loop.end();
-    running?.stopTicker();
+    running?.ticker.stop();
     if (!hasEnded) this.#announceEnd();
     if (running === undefined) return;
     const stopped = new RaftNodeError('RAFT_NODE_STOPPED', 'the node was stopped');
@@ -519,11 +526,11 @@ export class Replica implements RaftNode {
    * A node without its log cannot start again, so it stops acknowledging. Its memory may have the only copy of what it has
    * acknowledged, and programs exit on `failed`, so the state is saved first.
    */
-  async #rescueState({ loop, supervisor, stopTicker }: Running, lost: RaftNodeError): Promise<void> {
+  async #rescueState({ loop, supervisor, ticker }: Running, lost: RaftNodeError): Promise<void> {
     if (this.#failure !== undefined) return;
     supervisor.resign('its log is gone');
     loop.end();
-    stopTicker();
+    ticker.stop();
     await loop.idle();
     const outcome = await loop.saveLastSnapshot().then(
       (path) => `its applied state is in ${path}`,
@@ -548,7 +555,7 @@ export class Replica implements RaftNode {
     // Has no effect if the loop itself has failed, because it then ignores all input.
     running.supervisor.resign('its storage has failed');
     running.loop.end();
-    running.stopTicker();
+    running.ticker.stop();
     this.#announceEnd();
     this.#endWaits(running, error.code, error);
     this.#emit({ type: 'failed', error });

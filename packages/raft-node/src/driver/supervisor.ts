@@ -7,6 +7,7 @@ import {
   MessageType,
   type NodeId,
   namesMember,
+  noNode,
   type Raft,
   type SnapshotMetadata,
   type SoftState,
@@ -36,6 +37,14 @@ import type { ReadBarriers } from './read-barriers.ts';
 /** With this many batches waiting for the disk, messages that would only add a response to them are dropped. */
 const maxPendingBatches = 1024;
 
+/** The messages of an idle cluster. */
+const routineTypes: readonly MessageType[] = [
+  MessageType.heartbeat,
+  MessageType.heartbeatResponse,
+  MessageType.readIndex,
+  MessageType.readIndexResponse,
+];
+
 /** The members of `CoreLoop` that its supervisor uses. */
 export interface SupervisedLoop {
   readonly position: SnapshotMetadata;
@@ -45,7 +54,7 @@ export interface SupervisedLoop {
   readonly forwarded: ForwardedBatches;
   readonly applyGate: ApplyGate | undefined;
   enter(input: () => void): void;
-  enterSoon(input: () => void): void;
+  enterSoon(input: () => void, isRoutine?: boolean): void;
   scheduleTurn(): void;
   fail(thrown: unknown): void;
   // The following are input, and run only within `enter` or `enterSoon`.
@@ -53,6 +62,7 @@ export interface SupervisedLoop {
   append(data: readonly Uint8Array[]): Appended | RaftNodeError;
   onForwardRequest(from: NodeId, request: ForwardRequest): void;
   onForwardResponse(from: NodeId, response: ForwardResponse): void;
+  tickSilently(): void;
   onTick(): void;
   considerSnapshot(): void;
 }
@@ -152,7 +162,7 @@ export class Supervisor {
 
   /** Starts to receive messages, and to campaign when no leader is known. */
   start(): void {
-    const { network, identity, raft, random } = this.#parts;
+    const { network, identity, raft, random, ticker } = this.#parts;
     const loop = this.#loop;
     const state = {
       leader: () => raft.leader,
@@ -167,11 +177,12 @@ export class Supervisor {
     };
     network?.start(identity, state, {
       onMessage: (message) => {
+        ticker.catchUp();
         if (message.type === MessageType.append || message.type === MessageType.heartbeat) this.removal.onLeader();
         if (isVoteRequest(message) && this.founding.abstains) return;
         if (this.disk.pending >= maxPendingBatches && onlyAsksForResponse(message, raft)) return;
         this.followers.onMessage(message.from);
-        loop.enterSoon(() => loop.step(message));
+        loop.enterSoon(() => loop.step(message), routineTypes.includes(message.type));
       },
       onForward: (from, message) => loop.enterSoon(() => this.#onForward(from, message)),
       onPing: (from, message) => this.#slowLeader?.receive(from, message),
@@ -192,25 +203,39 @@ export class Supervisor {
     this.election.start();
   }
 
-  tick(): void {
+  /** Whether the leader and its followers have heard from each other lately, and no write is in progress. */
+  get isCalm(): boolean {
+    const { raft, proposals, settings } = this.#parts;
+    const silentTicks = raft.role === 'leader' ? this.followers.maxSilentTicks : this.removal.silentTicks;
+    const isHeard = raft.leader !== noNode && silentTicks <= settings.electionTimeoutTicks / 2;
+    return isHeard && proposals.count === 0 && !this.disk.isWriting;
+  }
+
+  tick(isReplayed: boolean): void {
     const { raft, network } = this.#parts;
     this.disk.tick();
     this.#loop.enter(() => {
       // Must run before the core's tick, whose quorum check resets the followers' activity flags. Stepping down needs
       // those flags to choose a successor.
       if (this.disk.isStalled()) this.#resign('its disk does not respond');
-      if (!this.founding.abstains) raft.tick();
+      if (!this.founding.abstains) this.#tickCore(isReplayed);
       this.#slowLeader?.onTick();
-      this.followers.onTick();
+      this.followers.onTick(isReplayed);
       this.#loop.onTick();
       this.exchange.onTick();
       network?.onTick(raft.role === 'leader');
       this.settledMembers.onTick();
       this.waiters.onTick();
       this.removal.onTick();
+      if (isReplayed) return;
       this.election.consider();
       this.#loop.considerSnapshot();
     });
+  }
+
+  #tickCore(isReplayed: boolean): void {
+    if (isReplayed) this.#loop.tickSilently();
+    else this.#parts.raft.tick();
   }
 
   onWrite(entries: readonly Entry[], responses: readonly Message[]): void {

@@ -36,6 +36,11 @@ export class RemovalWatch {
     return this.#isRemoved;
   }
 
+  /** Ticks since the last message of a leader. */
+  get silentTicks(): number {
+    return this.#silentTicks;
+  }
+
   /** A leader has sent something, so this node is a member. */
   onLeader(): void {
     this.#silentTicks = 0;

@@ -32,9 +32,15 @@ export class FollowerWatch {
     this.#followers.clear();
   }
 
-  onTick(): void {
+  /** @param isReplayed - the tick was due during a rest, in which no progress is made */
+  onTick(isReplayed: boolean): void {
     this.#ticksOfLeader++;
     if (this.#raft.role !== 'leader') return;
+    if (isReplayed) for (const follower of this.#followers.values()) follower.silentTicks++;
+    else this.#readProgress();
+  }
+
+  #readProgress(): void {
     const { progress, hardState } = this.#raft.status();
     for (const id of this.#followers.keys()) if (!progress.has(id)) this.#followers.delete(id);
     for (const [id, { match }] of progress) {
@@ -44,6 +50,13 @@ export class FollowerWatch {
       follower.stuckTicks = match === follower.match && match < hardState.commit ? follower.stuckTicks + 1 : 0;
       follower.match = match;
     }
+  }
+
+  /** For how many ticks the most silent follower has sent nothing. */
+  get maxSilentTicks(): number {
+    let ticks = 0;
+    for (const [id, { silentTicks }] of this.#followers) if (id !== this.#raft.id) ticks = Math.max(ticks, silentTicks);
+    return ticks;
   }
 
   /** Whether the leader is new, and a connected follower has yet to acknowledge an entry. */

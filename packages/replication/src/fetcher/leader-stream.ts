@@ -1,4 +1,4 @@
-import { type Clock, reportIfProgrammingError, type Timer } from '@streambus/runtime';
+import { alignedDelayMs, type Clock, reportIfProgrammingError, type Timer } from '@streambus/runtime';
 import {
   decodeLeaderMessage,
   encodeFollowerMessage,
@@ -242,7 +242,8 @@ export class LeaderStream {
   #check(): void {
     this.#timer = undefined;
     if (this.#entries.size === 0) return;
-    this.#timer = this.#parts.clock.setTimer(this.#parts.checkEveryMs, () => this.#check());
+    const { clock, checkEveryMs } = this.#parts;
+    this.#timer = clock.setTimer(alignedDelayMs(clock, checkEveryMs), () => this.#check());
     const isRegisteredAgain = this.#parts.brokerEpoch() !== this.#brokerEpoch;
     for (const entry of this.#entries.values()) {
       const logStartOffset = entry.slot.partition.logStartOffset ?? entry.toldLogStartOffset;

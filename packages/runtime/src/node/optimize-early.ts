@@ -1,6 +1,12 @@
+import { alignedDelayMs } from '../tools/aligned-delay.ts';
+import { nodeClock } from './node-clock.ts';
 import { OptimizerSchedule, periodMs } from './optimizer-schedule.ts';
 import { realTimers } from './real-timers.ts';
 import { type FlagOf, findV8Default, isV8FlagOn, setV8Flag } from './v8-flags.ts';
+
+/** After a period with less CPU time, the next one is longer, and shares its wake-up with other checks. */
+const maxIdleCpuMs = 25;
+const idlePeriodMs = 1000;
 
 let isStarted = false;
 
@@ -37,24 +43,32 @@ function scheduleTurboFan(): void {
   setV8Flag('force-emit-interrupt-budget-checks', true);
   const { setTimeout } = realTimers();
   const schedule = new OptimizerSchedule();
-  let waitedMs = totalWaitingMs();
+  let totals = readTotals();
+  let isOpen = true;
+  const setOpen = (value: boolean): void => {
+    if (value !== isOpen) setV8Flag('turbofan', value);
+    isOpen = value;
+  };
   const beginPeriod = (): void => {
-    const beforeMs = waitedMs;
-    waitedMs = totalWaitingMs();
-    const openMs = schedule.advance(waitedMs - beforeMs);
-    setV8Flag('turbofan', openMs > 0);
-    if (!schedule.isOver)
-      setTimeout(openMs < periodMs ? () => closeFor(periodMs - openMs) : beginPeriod, openMs).unref();
+    const before = totals;
+    totals = readTotals();
+    const openMs = schedule.advance(totals.waitingMs - before.waitingMs);
+    setOpen(openMs > 0);
+    if (schedule.isOver) return;
+    const isIdle = totals.cpuMs - before.cpuMs < maxIdleCpuMs;
+    if (openMs < periodMs) setTimeout(() => closeFor(periodMs - openMs), openMs).unref();
+    else setTimeout(beginPeriod, isIdle ? alignedDelayMs(nodeClock, idlePeriodMs) : periodMs).unref();
   };
   const closeFor = (durationMs: number): void => {
-    setV8Flag('turbofan', false);
+    setOpen(false);
     setTimeout(beginPeriod, durationMs).unref();
   };
   beginPeriod();
 }
 
-/** The time in which the event loop was active without running. Unlike the machine's load, it shows a container's limit. */
-function totalWaitingMs(): number {
+/** The event loop waits while it is active without running. Unlike the machine's load, that shows a container's limit. */
+function readTotals(): { readonly cpuMs: number; readonly waitingMs: number } {
   const { user, system } = process.threadCpuUsage();
-  return performance.eventLoopUtilization().active - (user + system) / 1000;
+  const cpuMs = (user + system) / 1000;
+  return { cpuMs, waitingMs: performance.eventLoopUtilization().active - cpuMs };
 }

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '@streambus/runtime';
+import { alignedDelayMs, type Clock, type Timer } from '@streambus/runtime';
 
 export interface IdleWatchOptions {
   /** Interval of {@link IdleWatchHandlers.onTick}. */
@@ -47,7 +47,7 @@ export class IdleWatch {
   postponeTick(nowMs: number): void {
     if (nowMs >= this.#dueMs) return;
     this.#timer?.cancel();
-    this.#nextTickMs = nowMs + this.#options.tickMs;
+    this.#nextTickMs = nowMs + alignedDelayMs(this.#clock, this.#options.tickMs);
     this.#arm(nowMs);
   }
 

@@ -4,6 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { createLoadedCluster } from './support/loaded-cluster.ts';
 
 const secondUs = 1_000_000;
+/** An event after such a gap finds the caches cold, and costs several times as much. */
+const sleepUs = 10_000;
 const probeHealthKey = 1048;
 /** The messenger's kind (0 for a request) and id, and the length of the Kafka request. */
 const requestPrefixBytes = 9;
@@ -18,11 +20,14 @@ async function startCluster(brokerDemotionMode: BrokerConfig['brokerDemotionMode
   cluster.boot();
   if (isLoaded) load.start();
   await world.run(15 * secondUs);
-  let counts = { timer: 0, input: 0, turn: 0, probes: 0, probers: new Set<number>() };
+  let counts = { timer: 0, input: 0, turn: 0, wakeUps: 0, probes: 0, probers: new Set<number>() };
   for (const { process, transport } of cluster.lives) {
     const [wake, trySend] = [process.wake.bind(process), transport.trySend?.bind(transport)];
     assert(trySend !== undefined, 'brokers send their requests with trySend');
+    let activeUs = 0;
     process.wake = (kind, callback) => {
+      if (world.nowUs - activeUs > sleepUs) counts.wakeUps++;
+      activeUs = world.nowUs;
       counts[kind]++;
       return wake(kind, callback);
     };
@@ -41,7 +46,7 @@ async function startCluster(brokerDemotionMode: BrokerConfig['brokerDemotionMode
   }
   /** Counts how often the brokers are woken, and their probes. */
   async function count(seconds: number): Promise<typeof counts> {
-    counts = { timer: 0, input: 0, turn: 0, probes: 0, probers: new Set() };
+    counts = { timer: 0, input: 0, turn: 0, wakeUps: 0, probes: 0, probers: new Set() };
     await world.run(seconds * secondUs);
     return { ...counts };
   }
@@ -57,8 +62,9 @@ describe('the detection of slow brokers', () => {
     expect(act.probes).toBe(0);
     expect(act.timer).toBeLessThanOrEqual(off.timer);
     expect(act.input).toBeLessThanOrEqual(off.input);
-    // Per broker and second, mostly Raft's ticks and heartbeats. One more of either costs about 2 % of the CPU time.
-    expect((act.timer + act.input) / 3 / 20).toBeLessThan(60);
+    // Per broker and second (decision 406). These brokers' clocks are not synchronized, which is the worst case.
+    expect((act.timer + act.input) / 3 / 20).toBeLessThan(46);
+    expect(act.wakeUps / 3 / 20).toBeLessThan(14);
   });
 
   it('sends no probes under load', async () => {

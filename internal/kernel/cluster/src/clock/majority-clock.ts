@@ -1,6 +1,7 @@
 import { callPeer, type PeerHandler, type PeerRpc, readAgreedTime, readClock } from '@streambus/broker-api';
 import type { Broker, MetadataStore } from '@streambus/metadata';
 import {
+  alignedDelayMs,
   type Clock,
   delay,
   type Logger,
@@ -195,7 +196,7 @@ export class MajorityClock implements ClusterClock {
   }
 
   #check(): void {
-    this.#timer = this.setTimer(checkEveryMs, () => this.#check());
+    this.#timer = this.setTimer(alignedDelayMs(this.#dependencies.clock, checkEveryMs), () => this.#check());
     const isCalm = this.#state.kind === 'agreed' && isClose(this.#state.offsetMs, this.#ownOffsetMs());
     if (!isCalm || this.monotonicMs() - this.#comparedAtMs >= compareEveryMs) void this.compare();
   }

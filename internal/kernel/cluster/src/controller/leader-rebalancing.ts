@@ -1,5 +1,12 @@
 import type { MetadataState, MetadataStore, Partition, TopicPartition } from '@streambus/metadata';
-import { type Clock, type Logger, reportIfProgrammingError, type Timer, toError } from '@streambus/runtime';
+import {
+  alignedDelayMs,
+  type Clock,
+  type Logger,
+  reportIfProgrammingError,
+  type Timer,
+  toError,
+} from '@streambus/runtime';
 
 export interface LeaderRebalancingOptions {
   /** Interval between two checks, in milliseconds. */
@@ -100,7 +107,7 @@ export function startLeaderRebalancing(
     logger.info({ count }, 'moved leaderships back to the preferred replicas');
   };
   const schedule = (): void => {
-    timer = clock.setTimer(checkIntervalMs, () => {
+    timer = clock.setTimer(alignedDelayMs(clock, checkIntervalMs), () => {
       void check()
         .catch((thrown: unknown) => {
           reportIfProgrammingError(thrown);

@@ -8,7 +8,14 @@ import {
 import type { ResponseOf } from '@streambus/kafka';
 import { type Broker, highestLevelOf, type MetadataStore } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
-import { type Clock, delay, fallbackTo, type Logger, reportIfProgrammingError } from '@streambus/runtime';
+import {
+  alignedDelayMs,
+  type Clock,
+  delay,
+  fallbackTo,
+  type Logger,
+  reportIfProgrammingError,
+} from '@streambus/runtime';
 import { transferMetadataLeadership } from './leadership-transfer.ts';
 
 type Progress = ResponseOf<typeof describeProgress>;
@@ -85,8 +92,11 @@ export class ProgressMonitor {
 
   async #watch(signal: AbortSignal): Promise<void> {
     const { node, store, clock } = this.#dependencies;
-    for (;;) {
-      await delay(clock, Math.ceil(this.#options.timeoutMs / checksPerTimeout), signal).catch(() => {});
+    const intervalMs = Math.ceil(this.#options.timeoutMs / checksPerTimeout);
+    for (let isIdle = false; ; isIdle = this.#checking.size === 0) {
+      // The checks of a stalled broker measure the timeout, so they keep their interval.
+      const delayMs = isIdle ? alignedDelayMs(clock, intervalMs) : intervalMs;
+      await delay(clock, delayMs, signal).catch(() => {});
       if (signal.aborted) return;
       const { commit } = node.status();
       for (const broker of store.state.brokers.values()) {

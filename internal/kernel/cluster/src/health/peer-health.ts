@@ -1,7 +1,7 @@
 import { callPeer, type PeerHandler, type PeerRpc, probeHealth } from '@streambus/broker-api';
 import { type Broker, demotionsFromLevel, highestLevelOf, type MetadataStore } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
-import { type Clock, fallbackTo, type Timer, withDeadline } from '@streambus/runtime';
+import { alignedDelayMs, type Clock, fallbackTo, type Timer, withDeadline } from '@streambus/runtime';
 import type { BrokerConfig } from '@streambus/settings';
 import type { RoundTripWatcher, Transport } from '@streambus/transport';
 import { type Delays, DelayWindow, isUnusual, slotMs } from './delay-window.ts';
@@ -214,7 +214,7 @@ export class PeerHealth {
     if (this.#hasLastingCause(nowMs)) this.#causeMs = nowMs;
     const isCalm = !this.#hasCause(nowMs) && nowMs - this.#probedByPeerMs >= reportCountsMs;
     if (isCalm) this.#probingSinceMs = undefined;
-    const intervalMs = isCalm ? calmIntervalMs : this.#probeAll(nowMs);
+    const intervalMs = isCalm ? alignedDelayMs(clock, calmIntervalMs) : this.#probeAll(nowMs);
     this.#isResting = isCalm;
     this.#timer = clock.setTimer(intervalMs, () => this.#tick(clock.monotonicMs() - nowMs - intervalMs));
     if (this.#onTick() === true) this.#noteCause();

@@ -2,6 +2,7 @@ import { BrokerError } from '@streambus/broker-api';
 import type { BrokerEndpoint } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
 import {
+  alignedDelayMs,
   type Clock,
   type Logger,
   manualPage,
@@ -127,7 +128,8 @@ export class MembershipCheck {
 
   /** Acts only after two failed checks in a row, because short interruptions and elections are normal. */
   #checkLater(isLost: () => boolean, wasLost = false): void {
-    this.#timer = this.#dependencies.clock.setTimer(checkIntervalMs, () => {
+    const { clock } = this.#dependencies;
+    this.#timer = clock.setTimer(alignedDelayMs(clock, checkIntervalMs), () => {
       const lost = isLost();
       const asked = [...this.#strangers.values(), ...(lost && wasLost ? this.#nextContacts() : [])];
       void Promise.all(asked.map((contact) => this.#ask(contact))).then(() => {

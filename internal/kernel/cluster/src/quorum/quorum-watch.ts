@@ -1,5 +1,5 @@
 import type { RaftNode } from '@streambus/raft-node';
-import type { Clock, Timer } from '@streambus/runtime';
+import { alignedDelayMs, type Clock, type Timer } from '@streambus/runtime';
 import type { Transport } from '@streambus/transport';
 import { explainMissingLeader } from '../diagnostics/missing-leader.ts';
 import type { WaitStatus } from '../diagnostics/wait-status.ts';
@@ -24,7 +24,8 @@ export class QuorumWatch {
   }
 
   start(): void {
-    this.#timer = this.#dependencies.clock.setTimer(checkIntervalMs, () => {
+    const { clock } = this.#dependencies;
+    this.#timer = clock.setTimer(alignedDelayMs(clock, checkIntervalMs), () => {
       this.#check();
       this.start();
     });

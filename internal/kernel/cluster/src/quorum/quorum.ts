@@ -15,6 +15,7 @@ import {
   type RaftNodeListener,
   type RaftNodeObserver,
 } from '@streambus/raft-node';
+import { allowRest } from '@streambus/raft-node/internal';
 import { type Closers, manualPage, toError } from '@streambus/runtime';
 import {
   type BrokerConfig,
@@ -138,6 +139,7 @@ export async function startQuorum(options: QuorumOptions, ports: QuorumPorts, cl
       ...(transport !== undefined && { network: { transport, channels } }),
     },
   );
+  allowRest(node);
   if (transport !== undefined && listener !== undefined) {
     closers.add(() => transport.stop());
     closers.add(() => peers.stop());

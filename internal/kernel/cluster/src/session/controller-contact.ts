@@ -1,5 +1,5 @@
 import type { RaftNode } from '@streambus/raft-node';
-import { type Clock, delay, fallbackTo } from '@streambus/runtime';
+import { alignedDelayMs, type Clock, delay, fallbackTo } from '@streambus/runtime';
 
 /** Requests per session timeout, so that a few late responses do not count as lost contact. */
 const requestsPerSession = 4;
@@ -52,10 +52,11 @@ export class ControllerContact {
 
   /** Does not wait for responses: over a slow link the contact would otherwise age by two round trips. */
   async #poll(): Promise<void> {
+    const { clock } = this.#dependencies;
     const { signal } = this.#stopping;
     while (!signal.aborted) {
       if (this.#openCount < requestsPerSession) void this.#sendRequest();
-      await delay(this.#dependencies.clock, this.#sessionTimeoutMs / requestsPerSession, signal).catch(() => {});
+      await delay(clock, alignedDelayMs(clock, this.#sessionTimeoutMs / requestsPerSession), signal).catch(() => {});
     }
   }
 

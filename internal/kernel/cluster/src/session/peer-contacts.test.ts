@@ -35,6 +35,7 @@ async function start() {
       },
     },
     clock: {
+      wallTimeMs: () => clock.wallTimeMs() + pause.ms,
       monotonicMs: () => clock.monotonicMs() + pause.ms,
       setTimer: (ms, run) => clock.setTimer(ms, run),
     } as Clock,

@@ -1,7 +1,7 @@
 import { callPeer, describeContact, type PeerHandler, type PeerRpc } from '@streambus/broker-api';
 import { demotionsFromLevel, highestLevelOf, type MetadataStore } from '@streambus/metadata';
 import type { RaftNode } from '@streambus/raft-node';
-import { type Clock, fallbackTo, type Timer, withDeadline } from '@streambus/runtime';
+import { alignedDelayMs, type Clock, fallbackTo, type Timer, withDeadline } from '@streambus/runtime';
 import type { PeerDownReason, Transport } from '@streambus/transport';
 
 export interface PeerContactsDependencies {
@@ -129,6 +129,6 @@ export class PeerContacts {
     if (nowMs - this.#checkedMs > (2 * this.#sessionTimeoutMs) / 3) this.#runsSinceMs = nowMs;
     this.#checkedMs = nowMs;
     this.#timer?.cancel();
-    this.#timer = clock.setTimer(this.#sessionTimeoutMs / 3, () => this.#detectPause());
+    this.#timer = clock.setTimer(alignedDelayMs(clock, this.#sessionTimeoutMs / 3), () => this.#detectPause());
   }
 }

@@ -1,5 +1,6 @@
 import type { MetadataStore } from '@streambus/metadata';
 import {
+  alignedDelayMs,
   type Clock,
   type Logger,
   longPeriodClock,
@@ -82,7 +83,7 @@ export function startReplicaChecks(
     });
   });
   const schedule = (): void => {
-    timer = clock.setTimer(lagTimeMaxMs / checksPerLag, () => {
+    timer = clock.setTimer(alignedDelayMs(clock, lagTimeMaxMs / checksPerLag), () => {
       partitions.checkReplicas();
       schedule();
     });

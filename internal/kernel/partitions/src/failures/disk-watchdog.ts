@@ -1,4 +1,4 @@
-import type { Clock, Disk, Logger, PendingCalls, Timer } from '@streambus/runtime';
+import { alignedDelayMs, type Clock, type Disk, type Logger, type PendingCalls, type Timer } from '@streambus/runtime';
 
 export interface DiskWatchdogDependencies {
   readonly disk: Pick<Disk, 'activity'>;
@@ -50,7 +50,10 @@ export class DiskWatchdog {
   }
 
   #checkLater(): void {
-    this.#timer = this.#dependencies.clock.setTimer(this.#intervalMs, () => {
+    const { clock } = this.#dependencies;
+    // The checks of a pending call measure the timeout, so they keep their interval.
+    const isIdle = this.#callStates.every(({ calls }) => calls.oldest === undefined);
+    this.#timer = clock.setTimer(isIdle ? alignedDelayMs(clock, this.#intervalMs) : this.#intervalMs, () => {
       this.#checkLater();
       this.#check();
     });

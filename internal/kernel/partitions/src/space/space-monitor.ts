@@ -1,6 +1,13 @@
 import { type DiskReport, describeFullDisk, needsAttention, resumeFactor } from '@streambus/broker-api';
 import type { Partition } from '@streambus/replication';
-import { type Clock, Listeners, type Logger, reportIfProgrammingError, type Timer } from '@streambus/runtime';
+import {
+  alignedDelayMs,
+  type Clock,
+  Listeners,
+  type Logger,
+  reportIfProgrammingError,
+  type Timer,
+} from '@streambus/runtime';
 import type { SetAsideSizes } from './set-aside.ts';
 import { SpaceForecast } from './space-forecast.ts';
 import { automaticFloorBytes, type DiskUse, wantedDelayBytes, wantedReserveBytes } from './space-limits.ts';
@@ -169,7 +176,8 @@ export class SpaceMonitor {
         this.#measuring = undefined;
         this.#timer?.cancel();
         resolve();
-        if (!this.#isStopped) this.#timer = clock.setTimer(this.#intervalMs, () => void this.measure());
+        if (!this.#isStopped)
+          this.#timer = clock.setTimer(alignedDelayMs(clock, this.#intervalMs), () => void this.measure());
       });
     });
     return this.#measuring;
