@@ -34,6 +34,7 @@ await misuse('@streambus/runtime', {
     makeDurableDirectory: (t) => [t.disk, '/data/new'],
     createLimiter: () => [2],
     longPeriodClock: (t) => [t.clock],
+    alignedDelayMs: (t) => [t.clock, 1000],
     mapLimited: (t) => [t.clock, [1, 2], 1, async () => {}],
     'node:createConsoleLogger': { args: () => [{ write() {} }], use: (logger: Logger) => logger.info({}, 'line') },
     'node:createNodeNetwork': {
