@@ -1464,6 +1464,9 @@ importers:
       publint:
         specifier: 0.3.25
         version: 0.3.25
+      rolldown:
+        specifier: ^1.5.1
+        version: 1.5.1
       streambus:
         specifier: workspace:*
         version: link:../apps/broker

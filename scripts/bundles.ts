@@ -9,8 +9,12 @@ export interface Manifest {
   readonly private?: boolean;
   readonly files?: readonly string[];
   readonly dependencies?: Readonly<Record<string, string>>;
+  readonly optionalDependencies?: Readonly<Record<string, string>>;
   readonly peerDependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
+  /** Packages of which a library contains the code that it uses; see join-modules.ts. */
+  readonly embeddedDependencies?: readonly string[];
+  readonly exports?: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
 }
 
 /** The manifests of the workspace, by name. */
@@ -28,7 +32,8 @@ export function contentsOf(bundle: string, manifests: ReadonlyMap<string, Manife
   for (const name of contents) {
     const manifest = manifests.get(name);
     if (manifest === undefined) continue;
-    const { dependencies, peerDependencies, devDependencies } = manifest;
+    const { dependencies, peerDependencies, devDependencies, embeddedDependencies = [] } = manifest;
+    for (const embedded of embeddedDependencies) contents.add(embedded);
     for (const used of Object.keys({
       ...dependencies,
       ...peerDependencies,

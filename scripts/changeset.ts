@@ -20,9 +20,10 @@ interface Release {
 
 const root = process.cwd();
 const manifests = readManifests(root);
-const bundles = [...manifests.values()]
-  .filter(isBundle)
-  .map(({ name }) => ({ name, contents: contentsOf(name, manifests) }));
+const bundles = [...manifests.values()].map((manifest) => ({
+  name: manifest.name,
+  contents: isBundle(manifest) ? contentsOf(manifest.name, manifests) : new Set(manifest.embeddedDependencies),
+}));
 
 const args = process.argv.slice(2);
 const waiting = await readChangesets(root);

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 
-/** The file in `dist/bundle` that has the licenses. */
+/** The file beside bundled code that has the licenses. */
 export const noticesName = 'THIRD-PARTY-NOTICES.txt';
 
 /** A file of a bundle, with the paths of the modules that it contains. */

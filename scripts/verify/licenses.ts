@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { contentsOf, isBundle, type Manifest, readManifests } from '../bundles.ts';
 import { noticesName } from '../third-party-notices.ts';
@@ -24,14 +24,15 @@ export function missingLicenses(directory: string, manifest: Manifest): string[]
       .split('\n\n')
       .some((paragraph) => !notice.includes(paragraph.trim())),
   );
-  const titles = textOf(join(directory, 'dist', 'bundle', noticesName)).split('\n');
-  const unlicensed = (isBundle(manifest) ? thirdPartiesIn(directory, sources, manifests) : []).filter(
+  const noticesPath = `dist/${isBundle(manifest) ? 'bundle/' : ''}${noticesName}`;
+  const titles = textOf(join(directory, noticesPath)).split('\n');
+  const unlicensed = thirdPartiesIn(directory, isBundle(manifest) ? sources : [], manifests).filter(
     (name) => !titles.some((title) => title.startsWith(`${name} `)),
   );
   return [
     ...(textOf(join(directory, 'LICENSE')) === '' ? ['has no LICENSE'] : []),
     ...uncredited.map((source) => `lacks credits in its NOTICE: those of ${manifestOf(source).name}`),
-    ...unlicensed.map((name) => `contains ${name}, whose license is not in dist/bundle/${noticesName}`),
+    ...unlicensed.map((name) => `contains ${name}, whose license is not in ${noticesPath}`),
   ].map((problem) => `${manifest.name} ${problem}`);
 }
 
@@ -45,10 +46,7 @@ function thirdPartiesIn(
   manifests: ReadonlyMap<string, Manifest>,
 ): string[] {
   const declared = sources.flatMap((source) => Object.keys(manifestOf(source).dependencies ?? {}));
-  const bundle = join(directory, 'dist', 'bundle');
-  const code = readdirSync(bundle)
-    .filter((name) => name.endsWith('.cjs'))
-    .map((name) => textOf(join(bundle, name)));
+  const code = globSync('dist/**/*.{js,cjs}', { cwd: directory }).map((path) => textOf(join(directory, path)));
   const regions = code.join('\n').matchAll(/^\/\/#region .*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//gm);
   // No bundle contains native libraries, and they are all that the broker depends on.
   const external = manifests.get('streambus')?.dependencies ?? {};

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { type OutputChunk, type Plugin, rolldown } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
 import { collectNotices, noticesName } from '../../../scripts/third-party-notices.ts';
+import { withoutZodGlobals } from '../../../scripts/without-zod-globals.ts';
 import { typesFromSource } from './types-from-source.ts';
 
 /** Packages that the application may install. */
@@ -36,15 +37,6 @@ const withoutNativeCode: Plugin = {
 const inject: Record<string, [string, string]> = {
   TextDecoder: ['node:util', 'TextDecoder'],
   TextEncoder: ['node:util', 'TextEncoder'],
-};
-
-/** zod keeps its configuration in a global variable. The bundled copy must neither set it nor use the application's. */
-const withoutZodGlobals: Plugin = {
-  name: 'without-zod-globals',
-  transform: (code, id) =>
-    /node_modules[\\/]zod[\\/]/.test(id) && code.includes('globalThis.__zod_')
-      ? `const zodGlobals = {};\n${code.replaceAll(/\bglobalThis(?=\)?\.__zod_)/g, 'zodGlobals')}`
-      : null,
 };
 
 /** Some applications replace the global `Promise` with a library that lacks newer methods. */

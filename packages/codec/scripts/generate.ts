@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
  */
 const packageDirectory = dirname(dirname(fileURLToPath(import.meta.url)));
 const generatedDirectory = join(packageDirectory, 'src', 'generated');
-const schemas = ['raft.proto', 'metadata.proto'].map((name) => join(packageDirectory, 'proto', name));
+const schemas = ['raft', 'metadata'];
 const pbjs = join(dirname(createRequire(import.meta.url).resolve('protobufjs-cli/package.json')), 'bin', 'pbjs');
 const options = [
   ...['--target', 'static-module', '--wrap', 'esm', '--dts', '--dependency', 'protobufjs/minimal.js'],
@@ -20,16 +20,21 @@ const options = [
   ...['--no-delimited', '--no-typeurl', '--no-service'],
 ];
 
-function generate(): Map<string, string> {
+/** @returns the names and contents of a schema's files */
+function generate(schema: string): [string, string][] {
   const directory = mkdtempSync(join(tmpdir(), 'streambus-codec-'));
   try {
-    const out = join(directory, 'wire.js');
-    execFileSync(process.execPath, [pbjs, ...options, '--out', out, ...schemas], { stdio: 'inherit' });
-    return new Map([
-      ['wire.js', withPureNamespaces(withPlainFields(withNumberDefaults(withoutComments(readFileSync(out, 'utf8')))))],
+    const out = join(directory, `${schema}.js`);
+    const proto = join(packageDirectory, 'proto', `${schema}.proto`);
+    execFileSync(process.execPath, [pbjs, ...options, '--out', out, proto], { stdio: 'inherit' });
+    return [
+      [`${schema}.js`, withPlainFields(withNumberDefaults(withoutComments(readFileSync(out, 'utf8'))))],
       // With --force-number no field is a Long, and the package of that name is not installed.
-      ['wire.d.ts', readFileSync(join(directory, 'wire.d.ts'), 'utf8').replace('import Long = require("long");\n', '')],
-    ]);
+      [
+        `${schema}.d.ts`,
+        readFileSync(join(directory, `${schema}.d.ts`), 'utf8').replace('import Long = require("long");\n', ''),
+      ],
+    ];
   } finally {
     rmSync(directory, { recursive: true });
   }
@@ -61,16 +66,8 @@ function withPlainFields(code: string): string {
     .replace(/ && \$Object\.hasOwnProperty\.call\(message, "\w+"\)/g, '');
 }
 
-/** Lets a bundler drop a namespace that its program does not use, as the broker does not use Raft's. */
-function withPureNamespaces(code: string): string {
-  return code.replace(
-    /^export const (\w+) = \$root\.\1 = \(\(\) => \{\n+ *const \1 = \{\};/gm,
-    (_, name) => `export const ${name} = /* @__PURE__ */ (() => {\n\n    const ${name} = $root.${name} = {};`,
-  );
-}
-
 const isCheck = process.argv.includes('--check');
-for (const [name, content] of generate()) {
+for (const [name, content] of schemas.flatMap(generate)) {
   const file = join(generatedDirectory, name);
   if (!isCheck) writeFileSync(file, content);
   else if (readFileSync(file, 'utf8') !== content) {

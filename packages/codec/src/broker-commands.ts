@@ -1,7 +1,7 @@
 import type { SupportedFeature } from '@streambus/metadata';
 import type { CommandCodec, CommandCodecs } from './command-codec.ts';
 import { int32 } from './fields.ts';
-import type { metadata as wire } from './generated/wire.js';
+import type { metadata as wire } from './generated/metadata.js';
 import {
   demotionFromWire,
   demotionToWire,

@@ -1,5 +1,5 @@
 import type { CommandOf, SingleCommand } from '@streambus/metadata';
-import type { metadata as wire } from './generated/wire.js';
+import type { metadata as wire } from './generated/metadata.js';
 
 /** The kinds of commands other than batches. */
 export type SingleKind = SingleCommand['kind'];

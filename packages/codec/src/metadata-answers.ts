@@ -17,7 +17,7 @@ import {
 } from '@streambus/metadata';
 import { CodecError } from './errors.ts';
 import { count, enumTable, int32, int32s, present } from './fields.ts';
-import { metadata as wire } from './generated/wire.js';
+import { metadata as wire } from './generated/metadata.js';
 import { brokerStatuses, given } from './metadata-fields.ts';
 import { fromBytes, toBytes } from './wire.ts';
 

@@ -9,7 +9,7 @@ import { brokerCommands } from './broker-commands.ts';
 import type { CommandCodec, CommandCodecs, SingleKind } from './command-codec.ts';
 import { CodecError } from './errors.ts';
 import { int32 } from './fields.ts';
-import { metadata as wire } from './generated/wire.js';
+import { metadata as wire } from './generated/metadata.js';
 import { partitionCommands } from './partition-commands.ts';
 import { securityCommands } from './security-commands.ts';
 import { topicCommands } from './topic-commands.ts';

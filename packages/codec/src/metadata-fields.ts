@@ -10,7 +10,7 @@ import {
   sortedMapOf,
 } from '@streambus/metadata';
 import { count, type EnumTable, enumTable, int32 } from './fields.ts';
-import type { metadata as wire } from './generated/wire.js';
+import type { metadata as wire } from './generated/metadata.js';
 
 /** The numbers of `BrokerStatus`. */
 export const brokerStatuses: EnumTable<BrokerStatus> = enumTable('status of a broker', [

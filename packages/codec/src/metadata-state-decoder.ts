@@ -10,7 +10,7 @@ import {
 import { joinBytes } from '@streambus/runtime';
 import { CodecError } from './errors.ts';
 import { FieldCutter } from './field-cutter.ts';
-import { metadata as wire } from './generated/wire.js';
+import { metadata as wire } from './generated/metadata.js';
 import {
   brokerStatuses,
   configsFromWire,

@@ -10,7 +10,7 @@ import {
 } from '@streambus/metadata';
 import { joinBytes } from '@streambus/runtime';
 import { count, int32, int32s } from './fields.ts';
-import { metadata as wire } from './generated/wire.js';
+import { metadata as wire } from './generated/metadata.js';
 import {
   brokerStatuses,
   configsToWire,

@@ -9,7 +9,7 @@ import {
 } from '@streambus/metadata';
 import type { CommandCodecs } from './command-codec.ts';
 import { count, int32, int32s } from './fields.ts';
-import type { metadata as wire } from './generated/wire.js';
+import type { metadata as wire } from './generated/metadata.js';
 import { given, lostRecords } from './metadata-fields.ts';
 
 type PartitionKind =

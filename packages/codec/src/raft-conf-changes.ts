@@ -4,11 +4,12 @@ import {
   ConfChangeTransition,
   ConfChangeType,
   type ConfChangeV2,
+  type NodeId,
   nodeId,
 } from '@streambus/raft';
 import { constant, count, numberAmong, numberTable } from './fields.ts';
-import { raft as wire } from './generated/wire.js';
-import { plainBytes } from './raft-log.ts';
+import { raft as wire } from './generated/raft.js';
+import { idsFromWire, idsToWire, plainBytes } from './raft-log.ts';
 import { fromBytes, toBytes } from './wire.ts';
 
 /** Encodes a membership change of one node (`raftpb.ConfChange`). @throws CodecError */
@@ -49,6 +50,25 @@ export function decodeConfChangeV2(bytes: Uint8Array): ConfChangeV2 {
     transition: numberAmong('transition of a membership change', transitions, change.transition),
     changes: change.changes.map(singleFromWire),
     context: plainBytes(change.context),
+  }));
+}
+
+/** What the proposer of a membership change has checked. */
+export interface ChangeChecks {
+  readonly members: readonly NodeId[];
+  readonly nonVoters: readonly NodeId[];
+}
+
+/** Encodes the fields that follow a forwarded membership change. @throws CodecError */
+export function encodeChangeChecks({ members, nonVoters }: ChangeChecks): Uint8Array {
+  return toBytes(wire.ChangeChecks, { members: idsToWire(members), nonVoters: idsToWire(nonVoters) });
+}
+
+/** Decodes the checks in a forwarded membership change, and skips its other fields. @throws CodecError */
+export function decodeChangeChecks(bytes: Uint8Array): ChangeChecks {
+  return fromBytes('membership change', wire.ChangeChecks, bytes, ({ members, nonVoters }) => ({
+    members: idsFromWire(members),
+    nonVoters: idsFromWire(nonVoters),
   }));
 }
 

@@ -12,7 +12,7 @@ import {
   term,
 } from '@streambus/raft';
 import { constant, count, numberAmong, numberTable } from './fields.ts';
-import { raft as wire } from './generated/wire.js';
+import { raft as wire } from './generated/raft.js';
 import { fromBytes, toBytes } from './wire.ts';
 
 /** Encodes a log entry (`raftpb.Entry`). @throws CodecError */
@@ -133,7 +133,7 @@ function addressesFromWire(addresses: readonly wire.MemberAddress.$Properties[])
   return Object.fromEntries(addresses.map(({ nodeId, address }) => [nodeId ?? 0, address ?? '']));
 }
 
-function idsToWire(ids: readonly NodeId[]): number[] {
+export function idsToWire(ids: readonly NodeId[]): number[] {
   return ids.map((id) => count(id, 'node id'));
 }
 
@@ -148,7 +148,7 @@ function confStateFromWire(state: wire.ConfState.$Properties): ConfState {
   };
 }
 
-function idsFromWire(ids: readonly number[] | null | undefined): readonly NodeId[] {
+export function idsFromWire(ids: readonly number[] | null | undefined): readonly NodeId[] {
   return ids?.map(nodeId) ?? [];
 }
 

@@ -1,12 +1,17 @@
 import { logIndex, type Message, MessageType, nodeId, term } from '@streambus/raft';
 import { constant, count, numberAmong, numberTable } from './fields.ts';
-import { raft as wire } from './generated/wire.js';
+import { raft as wire } from './generated/raft.js';
 import { entryFromWire, entryToWire, plainBytes, snapshotFromWire, snapshotToWire } from './raft-log.ts';
 import { fromBytes, toBytes } from './wire.ts';
 
+/** The most that the numbers, tags and lengths take. */
+const maxFieldBytes = { message: 100, entry: 32 };
+
 /** Encodes a Raft message (`raftpb.Message`). @throws CodecError */
 export function encodeMessage(message: Message): Uint8Array {
-  return toBytes(wire.Message, messageToWire(message));
+  let sizeBytes = message.context.length + maxFieldBytes.message;
+  for (const { data } of message.entries) sizeBytes += data.length + maxFieldBytes.entry;
+  return toBytes(wire.Message, messageToWire(message), sizeBytes);
 }
 
 /** Decodes a Raft message. Entries and context are views of `bytes`. @throws CodecError */

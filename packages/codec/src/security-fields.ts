@@ -9,7 +9,7 @@ import type {
 } from '@streambus/metadata';
 import { CodecError } from './errors.ts';
 import { count, type EnumTable, enumTable, int32 } from './fields.ts';
-import type { metadata as wire } from './generated/wire.js';
+import type { metadata as wire } from './generated/metadata.js';
 
 const resourceTypes = enumTable<AccessRule['resourceType']>('type of a resource', [
   'topic',

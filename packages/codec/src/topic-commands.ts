@@ -2,7 +2,7 @@ import type { ConfigChange, PartitionPlacement } from '@streambus/metadata';
 import type { CommandCodecs } from './command-codec.ts';
 import { CodecError } from './errors.ts';
 import { enumTable, int32, int32s } from './fields.ts';
-import type { metadata as wire } from './generated/wire.js';
+import type { metadata as wire } from './generated/metadata.js';
 import { configuredKinds, given } from './metadata-fields.ts';
 
 type TopicKind =

@@ -70,25 +70,29 @@ export interface WireDecoder<Shape> {
 /**
  * Encodes a message with its generated class. Small results share a slab of {@link slabBytes}, like Node's Buffer pool,
  * because allocating separate arrays would take longer than filling them.
+ *
+ * @param expectedBytes - if the result is no larger, its data is not copied again
  */
-export function toBytes<Properties>(type: WireEncoder<Properties>, message: Properties): Uint8Array {
-  const writer = slabWriter ?? freshWriter();
+export function toBytes<Properties>(type: WireEncoder<Properties>, message: Properties, expectedBytes = 0): Uint8Array {
+  const neededBytes = Math.max(expectedBytes, minSlabRestBytes);
+  const fits = slabWriter !== undefined && slabWriter.pos + neededBytes <= slabBytes;
+  const writer = (fits && slabWriter) || freshWriter(Math.max(neededBytes, slabBytes));
   // A writer that has thrown is not used again.
   slabWriter = undefined;
-  const start = writer.pos;
+  const { buf: memory, pos: start } = writer;
   type.encode(message, writer);
-  if (writer.buf.length > slabBytes) return writer.buf.slice(start, writer.pos);
-  if (slabBytes - writer.pos >= minSlabRestBytes) slabWriter = writer;
-  return writer.buf.subarray(start, writer.pos);
+  if (writer.buf !== memory) return writer.buf.slice(start, writer.pos);
+  if (memory.length === slabBytes) slabWriter = writer;
+  return memory.subarray(start, writer.pos);
 }
 
 const slabBytes = 8192;
 const minSlabRestBytes = 512;
 let slabWriter: NumberWriter | undefined;
 
-function freshWriter(): NumberWriter {
+function freshWriter(sizeBytes: number): NumberWriter {
   const writer = new NumberWriter();
-  writer.buf = new Uint8Array(slabBytes);
+  writer.buf = new Uint8Array(sizeBytes);
   return writer;
 }
 

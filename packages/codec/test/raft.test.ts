@@ -435,7 +435,8 @@ describe('protobufjs', () => {
   });
 
   it('is asked for no 64-bit type but the one that the reader here knows', async () => {
-    const generated = await readFile(new URL('../src/generated/wire.js', import.meta.url), 'utf8');
+    const read = (name: string) => readFile(new URL(`../src/generated/${name}.js`, import.meta.url), 'utf8');
+    const generated = (await read('raft')) + (await read('metadata'));
     expect(generated.match(/(reader|writer.*)\.(s?int64|s?fixed64)s?\(/)).toBeNull();
     expect(generated).not.toContain('util.Long');
   });

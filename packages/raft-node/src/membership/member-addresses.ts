@@ -1,7 +1,6 @@
+import { CodecError, decodeMemberAddresses, encodeMemberAddresses } from '@streambus/codec/raft';
 import { type ConfState, emptyBytes, type MemberAddresses, namesMember, nodeId } from '@streambus/raft';
 import type { RaftMember } from '../api/membership.ts';
-import { decodeMemberAddresses, encodeMemberAddresses } from '../wire/membership.ts';
-import { WireError } from '../wire/protobuf.ts';
 
 const maxAddressBytes = 1024;
 
@@ -40,7 +39,7 @@ function decodeContext(context: Uint8Array): MemberAddresses {
   try {
     return decodeMemberAddresses(context);
   } catch (thrown) {
-    if (thrown instanceof WireError) return {};
+    if (thrown instanceof CodecError) return {};
     throw thrown;
   }
 }

@@ -1,10 +1,9 @@
-import { type ConfChangeV2, type LogIndex, logIndex, type NodeId, nodeId, type Term } from '@streambus/raft';
+import { decodeChangeChecks, decodeConfChangeV2, encodeChangeChecks, encodeConfChangeV2 } from '@streambus/codec/raft';
+import { type ConfChangeV2, type LogIndex, logIndex, type NodeId, type Term } from '@streambus/raft';
 import { joinBytes, uvarintBytes, writeUvarint } from '@streambus/runtime';
 import type { Slab } from '../bytes/slab.ts';
 import { VarintReader } from '../bytes/varint.ts';
 import { type RaftNodeErrorCode, raftNodeErrorCodes } from '../errors/errors.ts';
-import { decodeConfChangeV2, encodeConfChangeV2 } from '../wire/membership.ts';
-import { FieldReader, FieldWriter } from '../wire/protobuf.ts';
 
 /** A change, and what its proposer has checked. The leader checks that again, because another change may come first. */
 export interface CheckedChange extends ConfChangeV2 {
@@ -107,25 +106,13 @@ function read(slab: Slab, type: number | undefined, reader: VarintReader): Forwa
   }
 }
 
-/** Protobuf fields after those of the change. Versions up to 0.3.0 skip them. */
-const membersField = 100;
-const nonVotersField = 101;
-
-function encodeChange(change: CheckedChange): Uint8Array {
-  const checks = new FieldWriter();
-  for (const id of change.members ?? []) checks.number(membersField, id);
-  for (const id of change.nonVoters ?? []) checks.number(nonVotersField, id);
-  return joinBytes([encodeConfChangeV2(change), checks.finish()]);
+function encodeChange({ members = [], nonVoters = [], ...change }: CheckedChange): Uint8Array {
+  return joinBytes([encodeConfChangeV2(change), encodeChangeChecks({ members, nonVoters })]);
 }
 
 function decodeChange(bytes: Uint8Array): CheckedChange {
-  const members: NodeId[] = [];
-  const nonVoters: NodeId[] = [];
-  for (const reader = new FieldReader(bytes); reader.next(); ) {
-    if (reader.field === membersField) members.push(nodeId(reader.number));
-    else if (reader.field === nonVotersField) nonVoters.push(nodeId(reader.number));
-  }
-  return { ...decodeConfChangeV2(bytes), ...(members.length + nonVoters.length > 0 && { members, nonVoters }) };
+  const checks = decodeChangeChecks(bytes);
+  return { ...decodeConfChangeV2(bytes), ...(checks.members.length + checks.nonVoters.length > 0 && checks) };
 }
 
 function readText(reader: VarintReader): string {

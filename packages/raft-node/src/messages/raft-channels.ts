@@ -1,3 +1,4 @@
+import { decodeMessage, encodeMessage } from '@streambus/codec/raft';
 import { type Message, MessageType } from '@streambus/raft';
 import { checkArgument, is } from '@streambus/runtime';
 import {
@@ -10,7 +11,6 @@ import {
   type Transport,
 } from '@streambus/transport';
 import { Slab } from '../bytes/slab.ts';
-import { decodeMessage, encodeMessage } from '../wire/messages.ts';
 import { decodeForward, encodeForward, type ForwardMessage } from './forward-message.ts';
 import type { Introduction } from './introduction.ts';
 

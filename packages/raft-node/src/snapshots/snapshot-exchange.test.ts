@@ -1,3 +1,4 @@
+import { decodeMessage, encodeMessage } from '@streambus/codec/raft';
 import { logIndex, nodeId, term } from '@streambus/raft';
 import type { SendResult } from '@streambus/transport';
 import { describe, expect, it } from 'vitest';
@@ -6,7 +7,6 @@ import { SteppedDisk } from '../../test/fixtures/stepped-disk.ts';
 import { members, position, snapshotContent, snapshotFile } from '../../test/fixtures/values.ts';
 import { createPiece, decodeTransfer, encodeTransfer, type TransferMessage } from '../messages/transfer-message.ts';
 import { FileSnapshotStore } from '../storage/file-snapshot-store.ts';
-import { decodeMessage, encodeMessage } from '../wire/messages.ts';
 import { SnapshotExchange } from './snapshot-exchange.ts';
 
 const metadata = position(9, 2);

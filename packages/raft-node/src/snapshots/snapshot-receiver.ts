@@ -1,3 +1,4 @@
+import { CodecError, decodeMessage } from '@streambus/codec/raft';
 import { type Message, MessageType, type NodeId } from '@streambus/raft';
 import { reportIfProgrammingError, StreamBusError, toError } from '@streambus/runtime';
 import type { SnapshotTransfer } from '../api/status.ts';
@@ -9,8 +10,6 @@ import {
   type SenderMessage,
 } from '../messages/transfer-message.ts';
 import type { IncomingSnapshot, SnapshotIdentity } from '../storage/snapshot-store.ts';
-import { decodeMessage } from '../wire/messages.ts';
-import { WireError } from '../wire/protobuf.ts';
 import type { ExchangeDependencies } from './exchange-parts.ts';
 import { type IncomingEffect, IncomingTransfer } from './incoming-transfer.ts';
 import { pieceBytes, windowBytes } from './transfer-limits.ts';
@@ -122,7 +121,7 @@ export class SnapshotReceiver {
       if (isOwn && message.type === MessageType.snapshot && message.snapshot !== undefined) return message;
       logger.warn({ peer: from, type: message.type }, 'dropped the offer of a snapshot that no leader makes');
     } catch (thrown) {
-      if (!(thrown instanceof WireError)) throw thrown;
+      if (!(thrown instanceof CodecError)) throw thrown;
       logger.warn({ peer: from, err: thrown }, 'dropped the offer of a snapshot that cannot be read');
     }
     return undefined;

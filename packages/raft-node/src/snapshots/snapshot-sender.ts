@@ -1,3 +1,4 @@
+import { encodeMessage } from '@streambus/codec/raft';
 import {
   type ConfState,
   emptyBytes,
@@ -16,7 +17,6 @@ import {
   type SenderMessage,
 } from '../messages/transfer-message.ts';
 import type { SnapshotReader } from '../storage/snapshot-store.ts';
-import { encodeMessage } from '../wire/messages.ts';
 import type { ExchangeDependencies } from './exchange-parts.ts';
 import { type OutgoingEffect, type OutgoingFailure, OutgoingTransfer } from './outgoing-transfer.ts';
 import {

@@ -1,3 +1,4 @@
+import { CodecError, decodeSnapshotMetadata, encodeSnapshotMetadata } from '@streambus/codec/raft';
 import { checksummedFrames, createFrameHeader, encodeChecksummedFrame } from '@streambus/log';
 import type { SnapshotMetadata } from '@streambus/raft';
 import { isUint8Array, requireBytes } from '@streambus/runtime';
@@ -5,8 +6,6 @@ import { crc32c } from '@streambus/runtime/crc32c';
 import type { StateMachineSnapshot } from '../api/state-machine.ts';
 import { joined } from '../bytes/joined.ts';
 import { maxPieceBytes, type SessionedSnapshot } from '../sessions/sessioned-state-machine.ts';
-import { decodeSnapshotMetadata, encodeSnapshotMetadata } from '../wire/messages.ts';
-import { WireError } from '../wire/protobuf.ts';
 import type { SnapshotIdentity } from './snapshot-store.ts';
 
 /*
@@ -151,7 +150,7 @@ export class SnapshotFrameChecker {
     try {
       this.#metadata = decodeSnapshotMetadata(joined(this.#metadataPieces));
     } catch (thrown) {
-      if (thrown instanceof WireError) return false;
+      if (thrown instanceof CodecError) return false;
       throw thrown;
     }
     this.#metadataPieces = [];

@@ -203,6 +203,7 @@ function bareProblem(
   const ofUsers = { ...dependencies, ...optionalDependencies, ...peerDependencies };
   const declared = { ...ofUsers, ...(isBundled(pkg.manifest) && devDependencies) };
   const forTests = { ...devDependencies, ...repository.toolsManifest.devDependencies };
+  if (pkg.manifest.embeddedDependencies?.includes(name) === true) return undefined;
   if (name in declared || (isTestFile(file.path) && name in forTests)) return undefined;
   return `${specifier} is not among the dependencies of ${pkg.manifest.name}: ${list(Object.keys(declared))}`;
 }

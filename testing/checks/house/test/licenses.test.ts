@@ -34,6 +34,16 @@ it('verify finds a bundle without the licenses and credits of what it contains',
   expect(missingLicenses(directory, manifestOf(client))).toEqual([]);
 });
 
+it('verify finds a library without the license of a package that it embeds', () => {
+  const manifest = manifestOf(join(root, 'packages/transport'));
+  write('dist', { 'index.js': '//#region ../../node_modules/zod/core.js\n' });
+  expect(missingLicenses(directory, manifest)).toContain(
+    `@streambus/transport contains zod, whose license is not in dist/${noticesName}`,
+  );
+  write('dist', { [noticesName]: 'zod 4.0.0\n' });
+  expect(missingLicenses(directory, manifest)).toEqual(['@streambus/transport has no LICENSE']);
+});
+
 it('a bundle gets the license files of a package, or else the terms in its modules', () => {
   const manifest = (name: string): string => JSON.stringify({ name, version: '1.0.0', license: 'MIT' });
   write('node_modules/a', { 'package.json': manifest('a'), LICENSE: 'Terms of a.', NOTICE: 'Credits of a.' });

@@ -36,6 +36,20 @@ it('npm installs the packed library packages into an empty directory, and each c
   expect(output).toBe('true\n');
 });
 
+it.each([
+  ['transport', 15],
+  ['raft-node', 30],
+])('an import of %s loads at most %d files, and none of an embedded package', async (name, maxFiles) => {
+  const program = `
+    import { registerHooks } from 'node:module';
+    registerHooks({ load: (url, context, next) => (url.startsWith('file:') && console.log(url), next(url, context)) });
+    await import('@streambus/${name}');`;
+  const output = await runIn({ directory }, process.execPath, '--input-type=module', '-e', program);
+  expect(output).toContain(`/@streambus/${name}/dist/index.js`);
+  expect(output).not.toMatch(/node_modules\/(zod|protobufjs|@streambus\/codec)\//);
+  expect(output.trim().split('\n').length).toBeLessThanOrEqual(maxFiles);
+});
+
 it('no library installs koffi', () => {
   expect(existsSync(join(directory, 'node_modules', 'koffi'))).toBe(false);
 });
