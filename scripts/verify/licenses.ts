@@ -47,7 +47,7 @@ function thirdPartiesIn(
 ): string[] {
   const declared = sources.flatMap((source) => Object.keys(manifestOf(source).dependencies ?? {}));
   const code = globSync('dist/**/*.{js,cjs}', { cwd: directory }).map((path) => textOf(join(directory, path)));
-  const regions = code.join('\n').matchAll(/^\/\/#region .*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//gm);
+  const regions = code.join('\n').matchAll(/^\/\/(?:#region)? \S*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//gm);
   // No bundle contains native libraries, and they are all that the broker depends on.
   const external = manifests.get('streambus')?.dependencies ?? {};
   const all = new Set([...declared, ...Array.from(regions, ([, name = '']) => name)]);

@@ -36,7 +36,7 @@ it('verify finds a bundle without the licenses and credits of what it contains',
 
 it('verify finds a library without the license of a package that it embeds', () => {
   const manifest = manifestOf(join(root, 'packages/transport'));
-  write('dist', { 'index.js': '//#region ../../node_modules/zod/core.js\n' });
+  write('dist', { 'index.js': '// ../../node_modules/zod/core.js\n' });
   expect(missingLicenses(directory, manifest)).toContain(
     `@streambus/transport contains zod, whose license is not in dist/${noticesName}`,
   );
