@@ -14,7 +14,6 @@ export interface Manifest {
   readonly devDependencies?: Readonly<Record<string, string>>;
   /** Packages of which a library contains the code that it uses; see join-modules.ts. */
   readonly embeddedDependencies?: readonly string[];
-  readonly exports?: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
 }
 
 /** The manifests of the workspace, by name. */

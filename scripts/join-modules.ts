@@ -16,7 +16,9 @@ const withoutLong: Plugin = {
   load: (id) => (id === '\0long' ? 'export {};' : null),
 };
 
-const manifest: Manifest = JSON.parse(readFileSync('package.json', 'utf8'));
+type Exports = Readonly<Record<string, string | Readonly<Record<string, string>>>>;
+
+const manifest: Manifest & { readonly exports: Exports } = JSON.parse(readFileSync('package.json', 'utf8'));
 const { embeddedDependencies = [] } = manifest;
 const installed = Object.keys({
   ...manifest.dependencies,
@@ -25,7 +27,7 @@ const installed = Object.keys({
 }).filter((name) => !embeddedDependencies.includes(name));
 
 const workers = globSync('src/**/*-worker.ts').map((path) => path.replaceAll('\\', '/'));
-const published = Object.values(manifest.exports ?? {}).flatMap((target) =>
+const published = Object.values(manifest.exports).flatMap((target) =>
   typeof target === 'object' && target['default'] !== undefined ? (target['@streambus/source'] ?? []) : [],
 );
 const entryName = (source: string): string => posix.relative('src', source).replace(/\.ts$/, '');

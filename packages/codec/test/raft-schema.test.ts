@@ -54,13 +54,13 @@ function comparable(value: unknown): unknown {
 }
 
 function expectRoundTrip<Value>(
-  values: fc.Arbitrary<Value>,
+  values: fc.Arbitrary<unknown>,
   encode: (value: Value) => Uint8Array,
   decode: (bytes: Uint8Array) => Value,
 ): void {
   fc.assert(
     fc.property(values, (value) => {
-      expect(comparable(decode(encode(guarded(value))))).toEqual(comparable(value));
+      expect(comparable(decode(encode(guarded(value as Value))))).toEqual(comparable(value));
     }),
     { numRuns: sized(25, 100) },
   );
