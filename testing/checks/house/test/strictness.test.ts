@@ -5,18 +5,18 @@ import { expect, it } from 'vitest';
 const root = join(import.meta.dirname, '../../../..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
-/** The table, with `strict` for `true`, as in the manual. */
+/** Each code with the lowest value of `strict` that refuses it, or a part of its cases. */
 const rows = Array.from(
   read('packages/runtime/src/base/strictness.ts').matchAll(/^ {2}'?(SB_\w+)[\w ']*: '?(true|[\d.]+)/gm),
-  ([, code, lowest]) => `${code} ${lowest === 'true' ? 'strict' : lowest}`,
+  ([, code, lowest]) => `${code} ${lowest}`,
 );
 
 it('the manual says from which version each warning is refused', () => {
-  const cells = read('docs/reference/warnings.md').matchAll(/^\| `(SB_\w+)` +\|[^|]*\|([^|]*)\|/gm);
-  const documented = [...cells].flatMap(([, code, kind = '']) =>
-    (kind.match(/strict|\d+\.\d+/g) ?? []).map((level) => `${code} ${level}`),
+  const cells = read('docs/reference/warnings.md').matchAll(/^\| `(SB_\w+)` +\|([^|]*)\|/gm);
+  const documented = [...cells].flatMap(([, code, strict = '']) =>
+    (strict.match(/true|\d+\.\d+/g) ?? []).map((level) => `${code} ${level}`),
   );
-  expect(rows).toContain('SB_JSON_NULL strict');
+  expect(rows).toContain('SB_JSON_NULL true');
   expect(documented.toSorted()).toEqual([...new Set(rows)].toSorted());
 });
 
