@@ -40,6 +40,7 @@ export const packagePlans: Readonly<Record<string, PagePlan>> = {
       'request.headers': client(
         "const [value, request, signal] = ['hello', { headers: { host: 'shop' } }, new AbortController().signal];",
       ),
+      'json(User)': client(''),
       'Date.now() - 3_600_000': { ...client(''), until: 'coffee' },
       'cluster.table': {
         ...client('const Price = z.number();'),
@@ -71,6 +72,7 @@ export const packagePlans: Readonly<Record<string, PagePlan>> = {
         await consumer.close();`),
     },
   },
+  'docs/reference/job-queues.md': { steps: { 'cluster.queue': client(handler('sendTexts')) } },
   'docs/tutorials/replicated-store.md': { setUp: '', steps: { startStore: { saveAs: 'bank.mjs' } } },
   'docs/guides/raft-store.md': { setUp: '' },
   'docs/guides/deploy-a-raft-store.md': { setUp: '', steps: { startStore: { saveAs: 'service.ts' } } },
