@@ -75,7 +75,8 @@ export class Endpoint {
       failures.push(await this.#explain(address, api, result));
     }
     const message = `${this.what}: no StreamBus broker responds: ${failures.join('; ')}; name another with --bootstrap`;
-    throw new CliError('CLI_FAILED', message);
+    const isUnknown = failures.some((failure) => failure.endsWith(unknownRequest));
+    throw new (isUnknown ? UnknownRequestError : CliError)('CLI_FAILED', message);
   }
 
   async #send<A extends Api>(
@@ -132,9 +133,14 @@ export class Endpoint {
     running?.close();
     return running === undefined
       ? `${address} closed the connection without a response`
-      : `${address} does not know this request; upgrade it first if it is an earlier version of StreamBus`;
+      : `${address} ${unknownRequest}`;
   }
 }
+
+const unknownRequest = 'does not know this request; upgrade it first if it is an earlier version of StreamBus';
+
+/** A broker runs, but lacks one of StreamBus's own APIs. */
+export class UnknownRequestError extends CliError {}
 
 function wasClosed(call: FailedCall): call is FailedCall & { readonly failure: ConnectionError } {
   return call.wasOpen && call.failure instanceof ConnectionError && call.failure.problem !== 'timeout';

@@ -83,7 +83,7 @@ async function deleteAll(
     .filter((name) => failed.every(({ topic }) => topic !== name))
     .map((topic) =>
       deleted.includes(topic)
-        ? { topic, deleted: true, ...(backup !== 'none' && { backup }) }
+        ? { topic, deleted: true, ...(backup !== 'none' && { backup: backup === 'unsupported' ? 'unknown' : backup }) }
         : { topic, deleted: false },
     );
   const lines = results.map(({ topic, deleted: was }) => `${was ? 'deleted' : 'there was no'} ${topic}\n`);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { CliError } from '../../base/errors.ts';
 import { formatBackups, readBackups } from '../../client/backup-status.ts';
+import { UnknownRequestError } from '../../client/endpoint.ts';
 import type { CommandTransport } from '../../client/transport.ts';
 import { describeRisk, describeUnsaved, resolveBackup } from './deletion-backup.ts';
 
@@ -37,4 +38,9 @@ it.each([
   ['', undefined, /unknown/],
 ])('after a deletion that reports %j, with the backup %j, warns %s', async (reported, response, warning) => {
   expect(describeUnsaved(await resolveBackup(transportOf(response), reported), ['t']) ?? '').toMatch(warning);
+});
+
+it('says nothing of a backup after a deletion on a broker that does not know backups', async () => {
+  const call = () => Promise.reject(new UnknownRequestError('CLI_FAILED', 'does not know this request'));
+  expect(describeUnsaved(await resolveBackup({ user: undefined, call }, ''), ['t'])).toBeUndefined();
 });

@@ -2,11 +2,12 @@ import { describeBackup } from '@streambus/broker-api';
 import { type PartitionMetadata, partitionName } from '@streambus/client/admin';
 import { nameSome } from '@streambus/runtime';
 import { type BrokerBackup, describeBackupFailures } from '../../client/backup-status.ts';
+import { UnknownRequestError } from '../../client/endpoint.ts';
 import { ignoreRefusal } from '../../client/known-brokers.ts';
 import type { CommandTransport } from '../../client/transport.ts';
 
-/** Whether deleted topics were uploaded. `none`: there is no backup. */
-type DeletionBackup = 'saved' | 'unsaved' | 'unknown' | 'none';
+/** Whether deleted topics were uploaded. `none`: there is no backup. `unsupported`: the broker can have none, as Apache Kafka. */
+type DeletionBackup = 'saved' | 'unsaved' | 'unknown' | 'none' | 'unsupported';
 
 /**
  * Says why a deletion might not be undone; undefined if the backup works. Every broker counts, because a restore also
@@ -33,8 +34,13 @@ export function describeRisk(
 /** @param reported - `backup` of the DeleteTopics response, which earlier versions leave empty */
 export async function resolveBackup(transport: CommandTransport, reported: string): Promise<DeletionBackup> {
   if (reported === 'saved' || reported === 'unsaved' || reported === 'none') return reported;
-  const response = await transport.call('any', describeBackup, {}).catch(ignoreRefusal);
-  return response?.location === null ? 'none' : 'unknown';
+  try {
+    const { location } = await transport.call('any', describeBackup, {});
+    return location === null ? 'none' : 'unknown';
+  } catch (thrown) {
+    // Every version that makes backups has this API.
+    return thrown instanceof UnknownRequestError ? 'unsupported' : (ignoreRefusal(thrown) ?? 'unknown');
+  }
 }
 
 /** The warning after a deletion, if it needs one. */
