@@ -10,7 +10,7 @@ export const brokerSettings = [
     defaultValue: '-1',
     minimum: '-1',
     documentation:
-      'The rate at which a broker copies replicas that a reassignment adds to it, for all partitions together; -1 is no limit, 0 pauses them. Replicas in sync are never throttled.',
+      'The rate at which a broker copies the replicas that a reassignment adds to it, for all partitions together. -1 means no limit, and 0 pauses the copying. In-sync replicas are never throttled.',
     synonyms: [],
   },
   {
@@ -40,7 +40,7 @@ export const brokerSettings = [
     defaultValue: '10485760',
     minimum: '-1',
     documentation:
-      'The rate at which the partitions that a broker copies for mirrors catch up with the source cluster, for all together; -1 is no limit, 0 pauses those that are behind. New records are copied on top of it.',
+      "The rate at which a broker's mirrored partitions, all together, catch up with the source cluster. New records do not count toward it. -1 means no limit, and 0 pauses the partitions that are behind.",
     synonyms: [],
   },
   {

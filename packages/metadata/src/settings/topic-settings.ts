@@ -63,7 +63,7 @@ export const topicSettings = [
     type: 'boolean',
     defaultValue: 'false',
     documentation:
-      'Whether the broker refuses records whose key has no schema of its subject. The schema registry of the cluster has the schemas.',
+      "Whether the broker refuses a record unless its key has a schema that is registered for its subject in the cluster's schema registry.",
     synonyms: [],
     isHidden: true,
   },
@@ -77,7 +77,7 @@ export const topicSettings = [
       'io.confluent.kafka.serializers.subject.TopicRecordNameStrategy',
     ],
     documentation:
-      'The subject with the schemas of the key: "TOPIC-key", the name of the record type, or "TOPIC-" and that name.',
+      'How the subject of a key is named: "TOPIC-key" with TopicNameStrategy, the name of the record type with RecordNameStrategy, or "TOPIC-" and that name with TopicRecordNameStrategy.',
     synonyms: [],
     isHidden: true,
   },
@@ -95,7 +95,7 @@ export const topicSettings = [
     type: 'boolean',
     defaultValue: 'false',
     documentation:
-      'Whether the broker refuses records whose value has no schema of its subject. The schema registry of the cluster has the schemas.',
+      "Whether the broker refuses a record unless its value has a schema that is registered for its subject in the cluster's schema registry.",
     synonyms: [],
     isHidden: true,
   },
@@ -109,7 +109,7 @@ export const topicSettings = [
       'io.confluent.kafka.serializers.subject.TopicRecordNameStrategy',
     ],
     documentation:
-      'The subject with the schemas of the value: "TOPIC-value", the name of the record type, or "TOPIC-" and that name.',
+      'How the subject of a value is named: "TOPIC-value" with TopicNameStrategy, the name of the record type with RecordNameStrategy, or "TOPIC-" and that name with TopicRecordNameStrategy.',
     synonyms: [],
     isHidden: true,
   },
@@ -206,7 +206,7 @@ export const topicSettings = [
     defaultValue: '-2',
     minimum: '-2',
     documentation:
-      'With remote.storage.enable: the size of a partition on the disks of the brokers above which its oldest segments are in the remote storage only; -2 stands for retention.bytes, -1 for no limit.',
+      "How much of a partition stays on the brokers' disks with remote.storage.enable. Older segments are only in the remote storage. -2 means the value of retention.bytes, and -1 no limit.",
     synonyms: [{ name: 'log.local.retention.bytes' }],
   },
   {
@@ -216,7 +216,7 @@ export const topicSettings = [
     defaultValue: '-2',
     minimum: '-2',
     documentation:
-      'With remote.storage.enable: how long records stay on the disks of the brokers; -2 stands for retention.ms, -1 for no limit.',
+      "How long records stay on the brokers' disks with remote.storage.enable. -2 means the value of retention.ms, and -1 no limit.",
     synonyms: [{ name: 'log.local.retention.ms' }],
   },
   {
@@ -349,7 +349,7 @@ export const topicSettings = [
     type: 'boolean',
     defaultValue: 'false',
     documentation:
-      'Whether new records stay on the disks of the brokers for the whole retention, while older ones can be read from the remote storage.',
+      "Whether new records stay on the brokers' disks for the whole retention. Older ones can still be read from the remote storage.",
     synonyms: [],
   },
   {
@@ -357,7 +357,7 @@ export const topicSettings = [
     type: 'boolean',
     defaultValue: 'false',
     documentation:
-      'Confirms that the records which are in the remote storage only are deleted when remote.storage.enable becomes false.',
+      'Confirms that setting remote.storage.enable to false deletes the records that are only in the remote storage.',
     synonyms: [],
   },
   {
@@ -365,7 +365,7 @@ export const topicSettings = [
     type: 'boolean',
     defaultValue: 'false',
     documentation:
-      'Whether old segments are in the remote storage only. Needs remote.log.storage.system.enable and cleanup.policy=delete.',
+      "Whether old segments leave the brokers' disks and are kept only in the remote storage. Needs remote.log.storage.system.enable and cleanup.policy=delete.",
     synonyms: [],
   },
   {
@@ -374,7 +374,7 @@ export const topicSettings = [
     unit: 'bytes',
     defaultValue: '-1',
     documentation:
-      'The size of a partition above which its oldest segments are deleted; below 0 there is no limit. Needs cleanup.policy delete.',
+      'The size of a partition above which its oldest segments are deleted. A negative value means no limit. Applies if cleanup.policy includes "delete".',
     synonyms: [{ name: 'log.retention.bytes' }],
   },
   {
@@ -384,7 +384,7 @@ export const topicSettings = [
     defaultValue: '604800000',
     minimum: '-1',
     documentation:
-      'Segments are deleted when their latest record is older than this; -1 keeps them forever. Needs cleanup.policy delete.',
+      'Segments are deleted when their latest record is older than this; -1 keeps them forever. Applies if cleanup.policy includes "delete".',
     synonyms: [
       { name: 'log.retention.ms' },
       { name: 'log.retention.minutes', multiplier: 60_000 },
@@ -467,7 +467,7 @@ export const topicSettings = [
     defaultValue: 'acked',
     validValues: ['acked', 'interval', 'os'],
     documentation:
-      'When records are synced to disk: before they are acknowledged ("acked"), every flush.interval.ms of the broker ("interval"), or when the operating system writes them ("os", as in Kafka).',
+      'When records are synced to disk. "acked": before they are acknowledged. "interval": at the broker\'s flush.interval.ms. "os": when the operating system writes them, as in Kafka.',
     synonyms: [{ name: 'flush.policy' }],
     isHidden: true,
   },
@@ -476,7 +476,7 @@ export const topicSettings = [
     type: 'string',
     defaultValue: '',
     documentation:
-      'The topic that this one was copied from or to, and up to which offset of each partition both are equal. Set by "streambus mirror".',
+      'The topic that this one was copied from or to, and for each partition the offset up to which both are equal. Set by "streambus mirror".',
     synonyms: [],
     isHidden: true,
   },
@@ -502,7 +502,7 @@ export const topicSettings = [
     type: 'list',
     defaultValue: '',
     documentation:
-      'Offsets among which a restore lost records or aborted transactions, which an earlier copy of the topic may have. Set by "streambus restore".',
+      'The ranges of offsets in which a restore lost records or aborted transactions. An earlier copy of the topic may still have them. Set by "streambus restore".',
     synonyms: [],
     isHidden: true,
   },
@@ -512,7 +512,7 @@ export const topicSettings = [
     defaultValue: 'following',
     validValues: ['following', 'stopping', 'returning'],
     documentation:
-      'Whether the mirror of the topic copies records, is being stopped, or first removes what the source cluster never had. Set by "streambus mirror".',
+      'What the topic\'s mirror is doing. Set by "streambus mirror". "following": it copies records. "stopping": it is being stopped. "returning": it first removes the records that the source cluster never had.',
     synonyms: [],
     isHidden: true,
   },
@@ -520,7 +520,7 @@ export const topicSettings = [
     name: 'streambus.mirror.takeovers',
     type: 'int',
     defaultValue: '0',
-    documentation: 'How often a cluster has taken the topic over from another. Set by "streambus mirror".',
+    documentation: 'How many times a cluster has taken the topic over from another. Set by "streambus mirror".',
     synonyms: [],
     isHidden: true,
   },
@@ -549,7 +549,7 @@ export const topicSettings = [
     unit: 'bytes',
     minimum: '-1',
     documentation:
-      'The size of the completed jobs and their results that a partition of a queue keeps; -1 for no limit. Beyond it, those nearest their expiry are deleted early.',
+      'How many bytes of completed jobs and their results a partition of a queue keeps; -1 for no limit. Beyond it, the jobs nearest their expiry are deleted early.',
     synonyms: [],
     isHidden: true,
   },
@@ -568,7 +568,7 @@ export const topicSettings = [
     type: 'boolean',
     defaultValue: 'false',
     documentation:
-      'Whether the topic is a job queue: its records are jobs for the share group with the name of the topic, and are kept until they are finished. It cannot be turned off again.',
+      'Whether the topic is a job queue. Its records are then jobs, which are kept until they are finished, and go to the share group that is named after the topic. It cannot be turned off again.',
     synonyms: [],
     isHidden: true,
   },
@@ -620,7 +620,7 @@ export const topicSettings = [
     unit: 'bytes',
     minimum: '-1',
     documentation:
-      'The size of the unfinished and failed jobs in one partition of a queue at which new jobs are rejected; -1 for no limit.',
+      'New jobs are rejected when the unfinished and failed jobs in their partition of the queue reach this size; -1 for no limit.',
     synonyms: [],
     isHidden: true,
   },
@@ -630,7 +630,7 @@ export const topicSettings = [
     defaultValue: '10000000',
     minimum: '1',
     documentation:
-      'The number of unfinished and failed jobs in one partition of a queue at which new jobs are rejected. Each takes about 75 bytes of memory on the leader, plus its id.',
+      'New jobs are rejected when their partition of the queue has this many unfinished and failed jobs. Each takes about 75 bytes of memory on the leader, plus its id.',
     synonyms: [],
     isHidden: true,
   },

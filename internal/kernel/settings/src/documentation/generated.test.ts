@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { topicConfigs } from '@streambus/metadata';
 import { describe, expect, it } from 'vitest';
 import { propertiesLayer } from '../files/properties-layer.ts';
 import { matchesName, settingsWithoutCounterpart } from '../registry/kafka-differences.ts';
@@ -6,6 +7,7 @@ import { configKeys, factsOfKey, isConfigKey, replacementOf } from '../registry/
 import { documentConfiguration } from './configuration.ts';
 import { documentKafkaSettings } from './kafka-settings.ts';
 import { withTable } from './markdown.ts';
+import { topicExplanations } from './topic-explanations.ts';
 import { documentTopicSettings } from './topic-settings.ts';
 
 const root = '../../../../..';
@@ -18,6 +20,10 @@ describe('generated documentation (npm test -- --project @streambus/settings -u 
     ['docs/guides/from-kafka.md', (page: string) => withTable(page, 'Settings', documentKafkaSettings())],
   ] as const)('%s is up to date', async (path, document) => {
     await expect(document(read(path))).toMatchFileSnapshot(`${root}/${path}`);
+  });
+
+  it('explains only topic settings that exist', () => {
+    expect(Object.keys(topicExplanations).filter((name) => !topicConfigs.has(name))).toEqual([]);
   });
 });
 

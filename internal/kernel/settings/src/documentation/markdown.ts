@@ -14,15 +14,39 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
 /**
  * A setting under a heading of its own, so that it can be linked to and found, and fits a narrow screen.
  *
+ * @param description - plain text, as brokers send it to clients
+ * @param explanation - Markdown that follows the description
  * @param facts - by their labels. An empty one is left out
  */
-export function settingEntry(name: string, description: string, facts: Readonly<Record<string, string>>): string {
+export function settingEntry(
+  name: string,
+  description: string,
+  explanation: string | undefined,
+  facts: Readonly<Record<string, string>>,
+): string {
   const items = Object.entries(facts).flatMap(([label, fact]) => (fact === '' ? [] : [`- ${label}: ${fact}`]));
-  return `### \`${name}\`\n\n${escaped(description)}\n\n${items.join('\n')}`;
+  return [`### \`${name}\``, markdownOf(description), explanation ?? [], items.join('\n')].flat().join('\n\n');
+}
+
+/** A link to the heading of a setting, on this page or another. */
+export function settingLink(name: string, page = ''): string {
+  return `[\`${name}\`](${page}#${name.replaceAll('.', '')})`;
+}
+
+/** Quoted text, a dotted name or one with an underscore, or `key=value`. */
+const literal = /"([^"]+)"|(\b\w+(?:[._=]\w+)+|\b_\w+)/;
+
+/** Plain text as Markdown. Literals become code, and a sentence that begins with `"value":` begins a paragraph. */
+export function markdownOf(text: string): string {
+  return text
+    .replaceAll(/(?<=\.) (?="[^"]+": )/g, '\n\n')
+    .split(literal)
+    .map((part = '', index) => (index % 3 === 0 || part === '' ? escaped(part) : `\`${part}\``))
+    .join('');
 }
 
 /** Escapes text so that Markdown does not treat it as emphasis or a link. */
-export function escaped(text: string): string {
+function escaped(text: string): string {
   return text.replace(/[[\]_*]/g, '\\$&');
 }
 

@@ -63,7 +63,7 @@ export const accessSettings = {
     type: 'boolean',
     default: 'true',
     documentation:
-      'Whether the listeners for Kafka clients also serve the schema registry, over HTTP. It has the address of the listener, and authenticates users as it does Kafka clients.',
+      'Whether the listeners for Kafka clients also serve the schema registry, over HTTP on the same port. The registry authenticates users as its listener does Kafka clients.',
   },
   'delete.schemas.topic.enable': {
     section: 'Listeners',
@@ -71,7 +71,7 @@ export const accessSettings = {
     default: 'false',
     isDynamic: true,
     documentation:
-      'Whether _schemas can be deleted while the schema registry is on, to replace it by a mirror or a restore.',
+      'Whether the topic _schemas can be deleted while the schema registry is on. Set it to replace that topic by a mirror or a restore.',
   },
   'schema.registry.allowed.hosts': {
     section: 'Listeners',
@@ -88,7 +88,7 @@ export const accessSettings = {
     values: ['all', 'console', 'remote', 'none'],
     default: 'console',
     documentation:
-      'Which requests to the admin listener need the name and password of a user. "all": also those for metrics, as with admin.tls. "console": those of the console and its HTTP API. "remote": the same, but none from this machine if Kafka clients need none either; never set it where a reverse proxy runs on this machine. "none": no request, so anyone who can reach the address uses the console as User:ANONYMOUS.',
+      'Which requests to the admin listener need a user\'s name and password. "all": those for the console, its HTTP API and the metrics. "console": those for the console and its HTTP API. "remote": as "console", but requests from this machine need no login if a Kafka listener needs no authentication either. Never use it if a reverse proxy runs on this machine. "none": no request. Anyone who can reach the address uses the console as "User:ANONYMOUS".',
   },
   'listen.insecure': {
     section: 'Listeners',

@@ -6,7 +6,7 @@ export const balanceSettings = {
     default: 'false',
     isDynamic: true,
     documentation:
-      'Whether the controller moves partitions automatically: when a broker joins, when one is down, when a disk is almost full, and when one broker has clearly more traffic than the others. Clusters that "streambus certs create" sets up have it on.',
+      'Whether the controller moves partitions automatically: when a broker joins, is down, has an almost full disk, or has clearly more traffic than the others. It is on in clusters from "streambus cluster init" and "streambus certs create".',
   },
   'balance.check.interval.seconds': {
     section: 'Cluster',
@@ -25,7 +25,7 @@ export const balanceSettings = {
     max: 2_592_000,
     unit: 's',
     default: '900',
-    documentation: 'If a broker is down for longer, other brokers get its replicas, if balance.enable is on.',
+    documentation: 'How long a broker may be down before other brokers get its replicas, if balance.enable is on.',
   },
   'balance.disk.percent': {
     section: 'Cluster',
@@ -45,7 +45,7 @@ export const balanceSettings = {
     default: '20000000',
     isDynamic: true,
     documentation:
-      'The rate at which a broker copies replicas for moves of partitions, if balance.enable is on and follower.replication.throttled.rate is not set. New records are copied on top of it.',
+      'The rate at which a broker copies the replicas that are moved to it. It applies if balance.enable is on and follower.replication.throttled.rate is not set. New records do not count toward it.',
     atLimit: 'moves take longer; replicas in sync are never throttled',
   },
 } as const;

@@ -24,14 +24,14 @@ export const brokerSettings = {
     none: { word: 'auto', meaning: 'the limit of the container or machine, divided by processes' },
     default: 'auto',
     documentation:
-      'Memory for a broker and its child processes. It limits jobs, requests and schema work, and lowers the defaults of caches and buffers.',
+      'The memory that a broker and its child processes may use. The budgets for jobs, requests and schema work are parts of it, and a small value lowers the defaults of caches and buffers.',
   },
   'config.strict': {
     section: 'Broker',
     type: 'strictness',
     default: 'false',
     documentation:
-      'Which mistakes in the settings prevent a start, instead of causing a warning. true: a properties file that is empty or has a misspelled key. 0.5: also a key in a wrong unit or meant for topics, quotes or a comment in data.dir, and a shorter retention than that of the cluster which a new broker joins.',
+      'Which mistakes in the settings prevent a start, instead of causing a warning. "true": a properties file that is empty or has a misspelled key. "0.5": those, and also a key in a wrong unit or meant for topics, quotes or a comment in data.dir, and joining a cluster that has a longer retention.',
   },
   storage: {
     section: 'Broker',
@@ -58,7 +58,7 @@ export const brokerSettings = {
     unit: 'bytes',
     default: '-1',
     documentation:
-      "The floor of free space on the data directory's disk, below which records are refused. -1: an eighth of the broker's data and at least 1 MiB, but at most 5 % of the disk and 1 GiB. 0: no floor and no reserve.",
+      'The floor of free space on the data directory\'s disk. Below it, the broker refuses records. "-1": an automatic floor. It is an eighth of the broker\'s data and at least 1 MiB, but never more than 5 % of the disk or 1 GiB. "0": no floor and no reserve.',
     atLimit: 'producers get the retriable KAFKA_STORAGE_ERROR, which names the disk and its largest topics',
   },
   'disk.free.warning.percent': {
@@ -126,7 +126,7 @@ export const brokerSettings = {
     default: 'warn',
     isDynamic: true,
     documentation:
-      'What happens to the settings of a group that is deleted. "keep" leaves them for the next group of that name, as Kafka does; "warn" is "delete" with a warning the first time.',
+      'What happens to the settings of a group when the group is deleted. "delete": they are deleted with it. "warn": the same, with a warning the first time. "keep": they stay for the next group of that name, as in Kafka.',
   },
   'offsets.topic.num.partitions': {
     section: 'Consumer groups and producers',
@@ -157,7 +157,7 @@ export const brokerSettings = {
     unit: 'minutes',
     default: '10080',
     documentation:
-      'If set, committed offsets expire this long after their group has become empty or stopped subscribing to their topic, or after their commit if that is later. If not set, they expire after this default only while groups fill more than half of their memory budget, the longest unused first.',
+      'How long unused committed offsets are kept. If it is not set, they expire only when groups fill more than half of their memory budget.',
   },
   'offset.metadata.max.bytes': {
     section: 'Consumer groups and producers',

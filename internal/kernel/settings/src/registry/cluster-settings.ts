@@ -29,14 +29,14 @@ export const clusterSettings = {
     kafkaNames: ['controller.quorum.voters'],
     kafkaNote: 'the same list on every broker; every broker can be the controller',
     documentation:
-      'The first brokers of a new cluster, including this one; the same list on each of them. They are the voters of the metadata quorum.',
+      'The first brokers of a new cluster, including this one. Give each of them the same list. They are the voters of the metadata quorum.',
   },
   'join.strict.listeners': {
     section: 'Cluster',
     type: 'boolean',
     default: 'false',
     documentation:
-      'Whether this broker refuses a new broker that lacks a listener of all running brokers. If false, it logs a warning.',
+      'Whether this broker refuses to admit a new broker that lacks a listener which all running brokers have. If false, it logs a warning.',
   },
   join: {
     section: 'Cluster',
@@ -47,7 +47,7 @@ export const clusterSettings = {
     kafkaNames: ['controller.quorum.bootstrap.servers'],
     kafkaNote: 'for a broker that is added to a running cluster',
     documentation:
-      'The peer address of any broker of a running cluster, which this broker joins. Later it is asked whenever this broker finds no leader, in case addresses have changed.',
+      'The peer address of any broker in the running cluster that this broker joins. Later, this broker asks there again whenever it finds no controller, in case addresses have changed.',
   },
   'broker.rack': {
     section: 'Cluster',
@@ -65,7 +65,7 @@ export const clusterSettings = {
     unit: 'processes',
     default: '1',
     documentation:
-      'The number of broker processes on this machine. Each uses one core for requests and replication, and is a broker of the cluster with an id, ports and a directory of its own; the replicas of a partition are on different machines.',
+      'The number of broker processes on this machine. Each uses one core for requests and replication, and is a broker with its own id, ports and directory. The replicas of a partition are still on different machines.',
   },
   'broker.machine': {
     section: 'Cluster',
@@ -73,7 +73,7 @@ export const clusterSettings = {
     none: { word: 'none', meaning: 'this broker has its machine to itself, or is the first one there' },
     default: 'none',
     documentation:
-      'The node.id of the first broker on the same machine. Replicas of a partition are never placed on one machine, and a machine has one vote in the metadata quorum. "processes" sets it.',
+      'The node.id of the first broker on the same machine; "processes" sets it for you. A machine has at most one replica of a partition, and one vote in the metadata quorum.',
   },
   'replica.selector.class': {
     section: 'Cluster',
@@ -93,7 +93,7 @@ export const clusterSettings = {
     default: '3000',
     kafkaDefault: '9000',
     documentation:
-      'A broker that sends no heartbeat for this long is fenced, and its partitions get other leaders. A broker whose process has ended is fenced at once. A broker without a response from the controller for this long refuses requests for groups and transactions, which others may coordinate by then.',
+      'A broker that sends no heartbeat for this long is fenced, and its partitions get other leaders. A broker whose process has ended is fenced at once.',
   },
   'broker.demotion.mode': {
     section: 'Cluster',
@@ -102,7 +102,7 @@ export const clusterSettings = {
     default: 'act',
     isDynamic: true,
     documentation:
-      'What happens to a broker whose disk, process or network is several times slower than the rest. act: it leads nothing and leaves the in-sync replicas until it is well. report: the status and the metrics only name it. off: brokers do not probe each other. Give all brokers the same value.',
+      'What happens to a broker whose disk, process or network is several times slower than those of the others. Give all brokers the same value. "act": it hands over its leaderships and leaves the in-sync replicas until it has recovered. "report": the cluster status and the metrics name it, and nothing moves. "off": brokers do not probe each other.',
   },
   'replica.lag.time.max.ms': {
     section: 'Cluster',
@@ -121,14 +121,14 @@ export const clusterSettings = {
     unit: 'ms',
     default: '5000',
     documentation:
-      'If the disk completes no operation for this long, the partitions of this broker get other leaders until it responds again. A broker whose metadata does not advance for twice this time, and twice broker.session.timeout.ms, is fenced until it has caught up.',
+      'If the disk completes no operation for this long, the partitions of this broker get other leaders until the disk responds again.',
   },
   'upgrade.auto.finalize': {
     section: 'Cluster',
     type: 'boolean',
     default: 'true',
     documentation:
-      'Whether the metadata level rises as soon as every broker runs a new version. With false on any broker, it stays until "streambus cluster upgrade finalize", and the upgrade can be rolled back until then. A new cluster always starts at the latest level.',
+      'Whether the metadata level rises as soon as every broker runs a new version. If any broker has false, the level stays until you run "streambus cluster upgrade finalize", and you can roll back until then. A new cluster always starts at the latest level.',
   },
   'auto.leader.rebalance.enable': {
     section: 'Cluster',
@@ -154,7 +154,7 @@ export const clusterSettings = {
     unit: 's',
     default: '0',
     documentation:
-      'How long a broker must be active before leaderships return to it, the balancer gives it partitions, or consumers of its rack are sent to it. If a restart changes its IP address, set this to the time for which clients cache DNS responses. Failovers, new partitions and commands do not wait.',
+      'How long a broker must have been active before leaderships return to it. For that long, the balancer also gives it no partitions, and consumers in its rack are not sent to it.',
   },
   'leader.imbalance.per.broker.percentage': {
     section: 'Cluster',
@@ -164,6 +164,6 @@ export const clusterSettings = {
     unit: 'percent',
     default: '0',
     documentation:
-      'The share of partitions per preferred leader that may have another leader before any is moved back.',
+      "The share of a broker's preferred partitions that other brokers may lead before any leadership is moved back.",
   },
 } as const;

@@ -32,7 +32,7 @@ export const connectionSettings = {
     unit: 'windows',
     default: '11',
     documentation:
-      'Together with quota.window.size.seconds: the burst that a client may use after being idle. With 11 windows of one second that is what its quota allows in 10 seconds.',
+      'How large a burst a client with a quota may use after being idle, in windows of quota.window.size.seconds.',
   },
   'quota.window.size.seconds': {
     section: 'Connections and requests',
@@ -41,7 +41,8 @@ export const connectionSettings = {
     max: 3_600,
     unit: 's',
     default: '1',
-    documentation: 'The length of a window, and the longest throttle time for a quota on CPU time or connections.',
+    documentation:
+      'The length of the windows that quota.window.num counts. It is also the longest throttle time for a quota on CPU time or connections.',
   },
   'controller.quota.window.num': {
     section: 'Connections and requests',
@@ -51,7 +52,7 @@ export const connectionSettings = {
     unit: 'windows',
     default: '11',
     documentation:
-      'Together with controller.quota.window.size.seconds: the partitions that a client may create and delete in a burst after being idle, as the time in which its quota allows them.',
+      'How many partitions a client with a quota may create and delete in a burst after being idle, in windows of controller.quota.window.size.seconds.',
   },
   'controller.quota.window.size.seconds': {
     section: 'Connections and requests',
@@ -60,7 +61,7 @@ export const connectionSettings = {
     max: 3_600,
     unit: 's',
     default: '1',
-    documentation: 'The length of a window for quotas of partitions that are created and deleted.',
+    documentation: 'The length of the windows that controller.quota.window.num counts.',
   },
   'connections.max.idle.ms': {
     section: 'Connections and requests',
@@ -127,6 +128,6 @@ export const connectionSettings = {
     type: 'boolean',
     default: 'false',
     documentation:
-      'Whether clients always learn that brokers accept client metrics. By default they learn it only while there is a subscription, so a new subscription does not reach clients that are already running.',
+      'Whether brokers always tell clients that they accept client metrics. If false, they do so only while a subscription exists, so clients that connected before the first one send no metrics.',
   },
 } as const;

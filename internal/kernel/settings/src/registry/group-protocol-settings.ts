@@ -57,7 +57,7 @@ export const groupProtocolSettings: GroupProtocolSettings = {
     values: ['bidirectional', 'upgrade', 'downgrade', 'disabled'],
     default: 'bidirectional',
     documentation:
-      'Whether a group with members can change its protocol. "upgrade": a group of the classic protocol becomes one of the consumer protocol when such a member joins. "downgrade": it changes back when the last such member leaves. Groups without members always can.',
+      'Whether a group may change its protocol while it has members. An empty group always may. "upgrade": a classic group changes to the consumer protocol when a member with that protocol joins. "downgrade": a group changes back when the last such member leaves. "bidirectional": both. "disabled": neither.',
   },
   ...timings('consumer', { size: 1000, mostSize: largestInteger, kafkaSize: '2147483647' }),
 

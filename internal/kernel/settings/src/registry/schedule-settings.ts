@@ -11,14 +11,15 @@ export const scheduleSettings = {
     section: 'Schedules and deduplication',
     type: 'boolean',
     default: 'true',
-    documentation: 'Whether the runs of a schedule count against the producer_byte_rate of its owner, and wait for it.',
+    documentation:
+      "Whether the runs of a schedule count against its owner's quota producer_byte_rate, and wait while that is exceeded.",
   },
   'schedules.exceed.queue.limits': {
     section: 'Schedules and deduplication',
     type: 'boolean',
     default: 'false',
     documentation:
-      'Whether schedules, delayed records and dead letters add jobs beyond streambus.queue.max.jobs and streambus.queue.max.bytes instead of waiting. The memory budget for jobs still applies.',
+      'Whether schedules, delayed records and dead letters add jobs to a full queue, instead of waiting for room. They then exceed streambus.queue.max.jobs and streambus.queue.max.bytes, but not the memory budget for jobs.',
   },
   'schedules.max.bytes': {
     section: 'Schedules and deduplication',

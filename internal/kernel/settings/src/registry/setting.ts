@@ -30,7 +30,10 @@ export type Setting = ValueRule & {
   readonly section: (typeof sections)[number];
   /** The default, as a user would write it. */
   readonly default: string;
-  /** One or two sentences. Do not repeat the unit, the range or the default: they are added. */
+  /**
+   * A few sentences of plain text. Do not repeat the unit, the range or the default: they are added. Reasons, examples
+   * and links go to `documentation/broker-explanations.ts`.
+   */
   readonly documentation: string;
   /** Whether a listener can have a value of its own: `listener.name.outside.ssl.client.auth`. */
   readonly isForListeners?: boolean;

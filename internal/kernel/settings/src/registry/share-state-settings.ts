@@ -43,7 +43,6 @@ export const shareStateSettings = {
     max: 500,
     unit: 'records',
     default: '500',
-    documentation:
-      'The number of records with changes that may follow a record with the whole state of a share group in a partition. A record with changes is only written where it is much smaller.',
+    documentation: 'The maximum number of update records that follow a snapshot in the topic __share_group_state.',
   },
 } as const;

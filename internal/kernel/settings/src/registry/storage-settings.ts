@@ -90,7 +90,7 @@ export const storageSettings = {
     unit: 'bytes',
     default: '67108864',
     documentation:
-      'Maximum size of the journal, which makes small batches of all partitions durable with one write. It takes at least 131072 bytes and at most a sixteenth of the disk, always in data.dir; 0 turns it off, and each partition syncs its own file.',
+      'The maximum size of the journal, which makes the small batches of all partitions durable with one write. 0 turns it off, and each partition then syncs its own file.',
     atLimit: 'partitions sync their own files until the older half of the journal is free',
   },
   'tail.cache.bytes': {
@@ -112,8 +112,8 @@ export const storageSettings = {
     unit: 'bytes',
     default: '67108864',
     documentation:
-      'Memory for the next jobs of all queues. Raise it if large backlogs fall due in another order than they were added.',
-    atLimit: 'the jobs that were cached first are read again; one job can exceed it',
+      'Memory for the jobs that all queues will deliver next. Raise it if large backlogs become due in a different order than they were added in.',
+    atLimit: 'the jobs that were cached first are dropped, and read again later',
   },
   'job.index.bytes': {
     section: 'Logs',
@@ -153,7 +153,7 @@ export const storageSettings = {
     unit: 'ms',
     default: '30000',
     documentation:
-      'After this time an acknowledged record is in the backup, if the object store is available. Each broker with new records writes two objects per interval, and one more for every 8 MiB.',
+      'The longest time until an acknowledged record is in the backup, if the object store is available. Each broker with new records writes two objects per interval, and one more for every 8 MiB.',
   },
   'backup.retention.ms': {
     section: 'Backup',
@@ -163,7 +163,7 @@ export const storageSettings = {
     unit: 'ms',
     default: '604800000',
     documentation:
-      'How long a state of the cluster can be restored, also with topics and records that were deleted since.',
+      'How far back in time the cluster can be restored, including topics and records that were deleted since.',
   },
   'backup.max.bytes.per.second': {
     section: 'Backup',
@@ -179,7 +179,7 @@ export const storageSettings = {
     type: 'boolean',
     default: 'false',
     documentation:
-      'Whether topics can have remote.storage.enable: their old records are in the backup only. A preview feature. Needs backup.location.',
+      'Whether topics may set remote.storage.enable, which keeps their old records only in the backup. This is a preview feature, and needs backup.location.',
   },
   'remote.log.index.file.cache.total.size.bytes': {
     section: 'Backup',
@@ -201,6 +201,6 @@ export const storageSettings = {
     default: '500',
     isDynamic: true,
     documentation:
-      'How long a fetch waits for the remote storage. Then it returns without these records, and the next one gets them.',
+      'How long a fetch waits for records from the remote storage. After that it returns without them, and the next fetch gets them.',
   },
 } as const;
