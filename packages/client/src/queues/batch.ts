@@ -52,7 +52,7 @@ export interface JobBatchAttempt {
  * An exception fails the attempt of all jobs, except that `RetryAfter` postpones them. If there are several, each is
  * retried, even after a `NonRetryableError` or with `attempts: 1`, and every retry is a batch of its own. An exception
  * that follows a job's cancellation or the loss of its lease uses no attempt of the others. After any other, the jobs
- * of the batch's keys run alone for a while, unless the queue has a rate limit.
+ * of the batch's keys run alone for a while.
  */
 export type JobBatchHandler<Data = unknown, Result = unknown, Progress = unknown> = (
   jobs: BatchJob<Data, Result, Progress>[],
