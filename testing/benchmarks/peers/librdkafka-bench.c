@@ -231,6 +231,9 @@ static void start_at(rd_kafka_t *client, const char *topic, int64_t from) {
   rd_kafka_topic_partition_list_destroy(assigned);
 }
 
+/* Polling for each record would cost librdkafka about a third of its rate. */
+#define CONSUME_BATCH 1000
+
 static int consume(rd_kafka_t *client, const char *topic, size_t records, double duration_ms, int64_t from) {
   start_at(client, topic, from);
   size_t count = 0, bytes = 0;
@@ -238,25 +241,35 @@ static int consume(rd_kafka_t *client, const char *topic, size_t records, double
   int behind = partitions;
   char reached_end[partitions];
   memset(reached_end, 0, sizeof reached_end);
+  rd_kafka_queue_t *queue = rd_kafka_queue_get_consumer(client);
+  rd_kafka_message_t *messages[CONSUME_BATCH];
   while (now_ms() - begun < duration_ms && count < records && behind > 0) {
-    rd_kafka_message_t *message = rd_kafka_consumer_poll(client, 100);
-    if (message == NULL) continue;
-    if (message->err == RD_KAFKA_RESP_ERR__PARTITION_EOF) {
-      if (!reached_end[message->partition]) behind--;
-      reached_end[message->partition] = 1;
+    /* A call waits until its batch is full, so it asks for no more than remains. The first record starts the clock. */
+    size_t wanted = count == 0 ? 1 : records - count < CONSUME_BATCH ? records - count : CONSUME_BATCH;
+    ssize_t received = rd_kafka_consume_batch_queue(queue, 10, messages, wanted);
+    if (received < 0) die("consume", rd_kafka_err2str(rd_kafka_last_error()));
+    size_t count_before = count;
+    for (ssize_t index = 0; index < received; index++) {
+      rd_kafka_message_t *message = messages[index];
+      if (message->err == RD_KAFKA_RESP_ERR__PARTITION_EOF) {
+        if (!reached_end[message->partition]) behind--;
+        reached_end[message->partition] = 1;
+      } else if (message->err) {
+        die("consume", rd_kafka_message_errstr(message));
+      } else {
+        count++;
+        bytes += message->len;
+      }
       rd_kafka_message_destroy(message);
-      continue;
     }
-    if (message->err) die("consume", rd_kafka_message_errstr(message));
-    /* From the first record on: what came before is the finding of the broker. */
-    if (count++ == 0) {
-      started = now_ms();
+    if (count == count_before) continue;
+    ended = now_ms();
+    if (count_before == 0) {
+      started = ended;
       processor = processor_ms();
     }
-    bytes += message->len;
-    ended = now_ms();
-    rd_kafka_message_destroy(message);
   }
+  rd_kafka_queue_destroy(queue);
   double elapsed = ended - started;
   printf("{\"records\":%zu,\"bytes\":%zu,\"elapsedMs\":%.3f,\"processorMs\":%.3f}\n", count, bytes, elapsed,
          processor_ms() - processor);

@@ -10,8 +10,12 @@ export interface DrivenClient {
   read(onValue: (value: Buffer) => void, onError: (error: unknown) => void): Promise<() => unknown>;
 }
 
-/** Makes a client for a topic. Each module beside this one exports such a function as `open`. */
-export type OpenClient = (bootstrap: readonly string[], topic: string) => Promise<DrivenClient>;
+/**
+ * Makes a client for a topic. Each module beside this one exports such a function as `open`.
+ *
+ * @param isTuned - replaces the defaults that are known to limit its throughput
+ */
+export type OpenClient = (bootstrap: readonly string[], topic: string, isTuned?: boolean) => Promise<DrivenClient>;
 
 /** The modules. */
 export const javaScriptClients = ['streambus', 'kafkajs', 'platformatic'] as const;

@@ -160,9 +160,10 @@ export const tables = {
     title: 'The client',
     peer: { system: 'librdkafka', heading: 'other client' },
     rows: ['produce', 'consume'].flatMap((mode) =>
-      Object.entries(otherClients).map(([peer, name]) =>
-        row(`${mode} beside ${name}, records/s`, `client-${mode}`, 'perSecond', peer),
-      ),
+      Object.entries(otherClients)
+        // The result file has librdkafka's rate with one poll for each record, which understates it.
+        .filter(([peer]) => mode === 'produce' || peer !== 'librdkafka')
+        .map(([peer, name]) => row(`${mode} beside ${name}, records/s`, `client-${mode}`, 'perSecond', peer)),
     ),
   },
   store: {

@@ -43,8 +43,13 @@ const service: ServiceDefinition = {
   exchange: { path, requestStream: true, responseStream: true, ...serializers },
 };
 
-/** With the 64 KiB that HTTP/2 begins with, a receiver of large messages is waited for most of the time. */
-const settings = { 'grpc-node.flow_control_window': maxQueuedBytes };
+const settings = {
+  // With the 64 KiB that HTTP/2 begins with, a receiver of large messages is waited for most of the time.
+  'grpc-node.flow_control_window': maxQueuedBytes,
+  // These features cost gRPC time, and the transport does not have them.
+  'grpc.enable_channelz': 0,
+  'grpc.enable_retries': 0,
+};
 
 /** One call of gRPC whose both sides stream, with messages that are bytes already. In plain text only. */
 export const grpcContender: Contender = {
@@ -71,13 +76,10 @@ export const grpcContender: Contender = {
   },
 };
 
-/** Features that cost gRPC time for each call, and that the messenger does not have. */
-const unarySettings = { ...settings, 'grpc.enable_channelz': 0, 'grpc.enable_retries': 0 };
-
 /** One unary call per round trip, without a deadline. In plain text only. */
 export const grpcUnaryContender: Contender = {
   async listen() {
-    const server = new Server(unarySettings);
+    const server = new Server(settings);
     server.addService(unaryService, {
       echo: (call: ServerUnaryCall<Uint8Array, Uint8Array>, respond: sendUnaryData<Uint8Array>) =>
         respond(null, call.request),
@@ -86,7 +88,7 @@ export const grpcUnaryContender: Contender = {
   },
 
   async connect(port, handlers) {
-    const client = new Client(`${host}:${port}`, credentials.createInsecure(), unarySettings);
+    const client = new Client(`${host}:${port}`, credentials.createInsecure(), settings);
     return {
       send(message) {
         client.makeUnaryRequest(unaryPath, asBuffer, asMessage, message, (error, response) => {

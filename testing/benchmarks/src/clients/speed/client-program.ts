@@ -9,7 +9,7 @@ const client = Promise.withResolvers<DrivenClient>();
 
 const functions = {
   open: async (name: string, bootstrap: string, topic: string) =>
-    client.resolve(await openClient(name, [bootstrap], topic)),
+    client.resolve(await openClient(name, [bootstrap], topic, true)),
   produce: async (recordBytes: number, durationMs: number) =>
     produce(await client.promise, recordBytes, leadMs, durationMs),
   consume: async (records: number, limitMs: number) => readOnce(await client.promise, records, limitMs),
