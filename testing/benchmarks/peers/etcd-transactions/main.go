@@ -19,7 +19,6 @@ import (
 var (
 	prefix  = flag.String("prefix", "", "the prefix of all keys, which must be unused")
 	callers = flag.Int("callers", 1, "callers per endpoint")
-	isHot   = flag.Bool("hot", false, "all callers use one key")
 	warmUp  = flag.Duration("warm-up", 0, "the time before the window")
 	window  = flag.Duration("window", time.Second, "the time in which transactions are counted")
 	watched = flag.Int("watched", 0, "instead, print the watch latencies of this many writes per endpoint")
@@ -96,9 +95,6 @@ func main() {
 		nodes[node].LatenciesMs = []float64{}
 		for caller := range *callers {
 			key := fmt.Sprintf("%s%d-%d", *prefix, node, caller)
-			if *isHot {
-				key = *prefix + "hot"
-			}
 			running.Go(func() { increment(client, key, from, &nodes[node]) })
 		}
 	}

@@ -16,14 +16,8 @@ export async function startEtcd(): Promise<Contender> {
   const started = stack.move();
   return {
     name: 'etcd',
-    async run({ prefix, callersPerNode, isHot, warmUpMs, windowMs }) {
-      const flags = {
-        prefix,
-        callers: callersPerNode,
-        hot: isHot,
-        'warm-up': `${warmUpMs}ms`,
-        window: `${windowMs}ms`,
-      };
+    async run({ prefix, callersPerNode, warmUpMs, windowMs }) {
+      const flags = { prefix, callers: callersPerNode, 'warm-up': `${warmUpMs}ms`, window: `${windowMs}ms` };
       const parameters = Object.entries(flags).map(([name, value]) => `-${name}=${value}`);
       return JSON.parse(await outputOf(driver, [...parameters, ...cluster.endpoints])) as Result;
     },

@@ -1,12 +1,10 @@
 import { Latencies } from '../statistics.ts';
 
-/** A closed loop on each of three nodes: a caller increments a counter again when it has the response. */
+/** A closed loop on each of three nodes: a caller increments its own counter again when it has the response. */
 export interface Load {
   /** Of all keys. No earlier load has used it. */
   readonly prefix: string;
   readonly callersPerNode: number;
-  /** Whether all callers increment one counter. Otherwise each has its own. */
-  readonly isHot: boolean;
   readonly warmUpMs: number;
   readonly windowMs: number;
 }

@@ -17,7 +17,7 @@ const commands = {
     store = await startStore({ clusterId: 'bench', nodeId, directory, peers });
     await store.node.readBarrier();
   },
-  async run({ prefix, callersPerNode, isHot, warmUpMs, windowMs }: Load): Promise<NodeResult> {
+  async run({ prefix, callersPerNode, warmUpMs, windowMs }: Load): Promise<NodeResult> {
     const { nodeId } = store.node.status();
     const fromMs = performance.now() + warmUpMs;
     const untilMs = fromMs + windowMs;
@@ -32,7 +32,7 @@ const commands = {
         beganMs = endedMs;
       }
     };
-    const keys = Array.from({ length: callersPerNode }, (_, caller) => (isHot ? 'hot' : `${nodeId}-${caller}`));
+    const keys = Array.from({ length: callersPerNode }, (_, caller) => `${nodeId}-${caller}`);
     await Promise.all(keys.map((key) => increment(prefix + key)));
     return { latenciesMs, acknowledged };
   },

@@ -14,7 +14,7 @@ export async function measure({ recorder, stack }: PartContext): Promise<void> {
   const windowMs = recorder.size(1200, 200);
   let loads = 0;
   const run = async (system: Contender, callersPerNode: number) => {
-    const load = { prefix: `${++loads}/`, callersPerNode, isHot: false, warmUpMs: 200, windowMs };
+    const load = { prefix: `${++loads}/`, callersPerNode, warmUpMs: 200, windowMs };
     const { perSecond, p99Ms } = await measureLoad(system, load);
     return { perSecond, p99Ms };
   };
