@@ -4,6 +4,7 @@ import { compileWithLibrdkafka } from '../src/compile-librdkafka.ts';
 import { printMachine } from '../src/machine.ts';
 import { readInteger, readNumber, readParts } from '../src/options.ts';
 import { median } from '../src/statistics.ts';
+import { stopSignals } from '../src/stop-signals.ts';
 import { systems, type TlsCluster } from '../src/sustained/cluster.ts';
 import {
   type DisruptedRound,
@@ -13,7 +14,7 @@ import {
   startSyncedCluster,
 } from '../src/sustained/disruptions.ts';
 import { formatNumber, printTable } from '../src/table.ts';
-import { coldLimits, recentRate, warmUp } from '../src/warm-up.ts';
+import { coldLimits, kafkaLimits, recentRate, warmUp } from '../src/warm-up.ts';
 
 /** The latency of each second of sustained load, while a consumer catches up and during a rolling restart. */
 const { values } = parseArgs({
@@ -31,14 +32,13 @@ const chosenDisruptions = readParts('only', values.only, disruptions);
 const rounds = readInteger('rounds', values.rounds, 1, 100);
 const givenRate = values.rate === undefined ? undefined : readNumber('rate', values.rate, 100);
 const warmUpSeconds = values['warm-up-seconds'] && readNumber('warm-up-seconds', values['warm-up-seconds']);
-const limits = warmUpSeconds ? { minSeconds: warmUpSeconds, maxSeconds: warmUpSeconds } : coldLimits;
+const fixedLimits = warmUpSeconds && { minSeconds: warmUpSeconds, maxSeconds: warmUpSeconds };
 
 const compiled = await compileWithLibrdkafka('librdkafka-bench');
 if (typeof compiled === 'string') throw new Error(compiled);
 await using stack = new AsyncDisposableStack();
 // Brokers must not outlive an interrupted run.
-for (const signal of ['SIGINT', 'SIGTERM'])
-  process.once(signal, () => void stack.disposeAsync().finally(() => process.exit(1)));
+for (const signal of stopSignals) process.once(signal, () => void stack.disposeAsync().finally(() => process.exit(1)));
 const program = stack.use(compiled).path;
 printMachine();
 
@@ -49,6 +49,7 @@ for (const name of values.checkout)
 
 const maxima: number[] = [];
 for (const cluster of clusters) {
+  const limits = fixedLimits || (cluster.name === 'kafka' ? kafkaLimits : coldLimits);
   const { rates } = await warmUp(() => measureMaximum(program, cluster, 3000), limits);
   console.log(
     `${cluster.name} (pids ${cluster.pids.join(' ')}) warmed up: ${rates.map(formatNumber).join('  ')} records/s`,

@@ -8,6 +8,7 @@ import { type LoadName, loads } from '../src/release/loads.ts';
 import { measureAttempt, type Plan, type Round, type Version } from '../src/release/measure.ts';
 import { decide, listFailures, ratioOfAttempt, type Verdict } from '../src/release/verdict.ts';
 import { median } from '../src/statistics.ts';
+import { stopSignals } from '../src/stop-signals.ts';
 import { printTable } from '../src/table.ts';
 
 /** The CPU time per record, job and Raft proposal of this checkout and of a release. Exits with 1 unless all cells pass. */
@@ -41,7 +42,7 @@ interface Cell {
 
 // Brokers and their data, which takes memory, must not outlive an interrupted run.
 const interruption = new AbortController();
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => interruption.abort());
+for (const signal of stopSignals) process.on(signal, () => interruption.abort());
 printMachine();
 pinToOneCore();
 const cells: Cell[] = [];

@@ -31,6 +31,7 @@ import { type System, systems } from '../src/sick-broker/plan.ts';
 import { passes } from '../src/sick-broker/scenarios/findings.ts';
 import { runScenario, type ScenarioName, scenarioNames } from '../src/sick-broker/scenarios/run.ts';
 import { findNats } from '../src/small-requests/nats-servers.ts';
+import { stopSignals } from '../src/stop-signals.ts';
 
 /** What clients notice while one of three brokers is down, slow, silent or cut off. */
 const { values } = parseArgs({
@@ -76,7 +77,7 @@ const streambusBinary = values.checkout === undefined ? ownBinary : findBinary(v
 if (noNamespaces !== undefined) throw new Error(noNamespaces);
 
 const interruption = new AbortController();
-for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => interruption.abort());
+for (const name of stopSignals) process.on(name, () => interruption.abort());
 await using tools = await makeTemporaryDirectory();
 const natsBinary = chosenSystems.includes('nats') ? await findNats(tools.path) : '';
 if (natsBinary !== '') console.log((await runOrThrow(natsBinary, '--version')).trim());

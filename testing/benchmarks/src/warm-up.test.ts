@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { coldLimits, recentRate, type WarmUp, warmUp } from './warm-up.ts';
+import { coldLimits, recentRate, shortLimits, type WarmUp, warmUp } from './warm-up.ts';
 
-function simulate(rateAt: (second: number) => number): Promise<WarmUp> {
+function simulate(rateAt: (second: number) => number, limits = coldLimits): Promise<WarmUp> {
   let second = 0;
   return warmUp(
     async () => rateAt(++second),
-    coldLimits,
+    limits,
     () => second * 1000,
   );
 }
@@ -24,6 +24,15 @@ it('a plateau in the first 20 seconds does not end the warm-up', async () => {
 it('one slow window does not hide a rise', async () => {
   const { rates } = await simulate((second) => (second === 30 ? 1 : afterPlateau(second)));
   expect(recentRate(rates)).toBe(7000);
+});
+
+it('a short warm-up does not take a slow rise for a steady rate', async () => {
+  expect(await simulate((second) => 1.04 ** second, shortLimits)).toMatchObject({ isSteady: false });
+});
+
+it('a warm-up does not end on a window that is clearly its best', async () => {
+  const { rates } = await simulate((second) => (second < coldLimits.minSeconds ? 100 : 118));
+  expect(rates.length).toBeGreaterThan(coldLimits.minSeconds);
 });
 
 it.each([

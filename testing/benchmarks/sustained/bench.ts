@@ -7,6 +7,7 @@ import { compileWithLibrdkafka } from '../src/compile-librdkafka.ts';
 import { printMachine } from '../src/machine.ts';
 import { readInteger, readNumber, readParts } from '../src/options.ts';
 import { median } from '../src/statistics.ts';
+import { stopSignals } from '../src/stop-signals.ts';
 import { systems } from '../src/sustained/cluster.ts';
 import { measure, type Result } from '../src/sustained/measure.ts';
 import { drawChart, printSummary } from '../src/sustained/report.ts';
@@ -49,7 +50,7 @@ async function measureAll(): Promise<Result[]> {
   if (typeof program === 'string') throw new Error(program);
   await using stack = new AsyncDisposableStack();
   // Brokers must not outlive an interrupted run.
-  for (const signal of ['SIGINT', 'SIGTERM'])
+  for (const signal of stopSignals)
     process.once(signal, () => void stack.disposeAsync().finally(() => process.exit(1)));
   const { path } = stack.use(program);
   printMachine();

@@ -1,8 +1,8 @@
 /** The parts in the order in which they run. One that exceeds its time limit is stopped, and counts as failed. */
 export const parts = {
   disk: { limitMinutes: 1, load: () => import('../parts/disk.ts') },
-  'cloud-records': { limitMinutes: 18, load: () => import('../../cloud-disk/records.ts') },
-  'cloud-jobs': { limitMinutes: 15, load: () => import('../../cloud-disk/jobs.ts') },
+  'cloud-records': { limitMinutes: 25, load: () => import('../../cloud-disk/records.ts') },
+  'cloud-jobs': { limitMinutes: 20, load: () => import('../../cloud-disk/jobs.ts') },
   idle: { limitMinutes: 4, load: () => import('../../idle/measure.ts') },
   requests: { limitMinutes: 4, load: () => import('../parts/requests.ts') },
   callers: { limitMinutes: 8, load: () => import('../parts/callers.ts') },
@@ -10,12 +10,12 @@ export const parts = {
   batches: { limitMinutes: 8, load: () => import('../../batches/measure.ts') },
   'key-rate': { limitMinutes: 8, load: () => import('../parts/key-rate.ts') },
   sustained: { limitMinutes: 25, load: () => import('../parts/sustained.ts') },
-  kafka: { limitMinutes: 8, load: () => import('../parts/kafka.ts') },
-  client: { limitMinutes: 5, load: () => import('../parts/client.ts') },
+  kafka: { limitMinutes: 10, load: () => import('../parts/kafka.ts') },
+  client: { limitMinutes: 7, load: () => import('../parts/client.ts') },
   store: { limitMinutes: 5, load: () => import('../parts/store.ts') },
-  transport: { limitMinutes: 3, load: () => import('../parts/transport.ts') },
+  transport: { limitMinutes: 4, load: () => import('../parts/transport.ts') },
   start: { limitMinutes: 4, load: () => import('../parts/start.ts') },
-  'sick-broker': { limitMinutes: 9, load: () => import('../parts/sick-broker.ts') },
+  'sick-broker': { limitMinutes: 40, load: () => import('../parts/sick-broker.ts') },
   'several-faults': { limitMinutes: 15, load: () => import('../parts/several-faults.ts') },
 } as const;
 

@@ -1,4 +1,5 @@
 import { makeTemporaryDirectory } from '@streambus-testing/harness';
+import { stopSignals } from '../../stop-signals.ts';
 import { printTable } from '../../table.ts';
 import type { PartContext } from '../part.ts';
 import { type Recorded, Recorder } from '../recorder.ts';
@@ -31,7 +32,7 @@ export async function printPart(
 /** Servers and mounts must not outlive a run that fails or is interrupted. */
 async function runToEnd(run: (context: Omit<PartContext, 'recorder'>) => Promise<void>): Promise<void> {
   const failure = Promise.withResolvers<never>();
-  const events = ['SIGINT', 'SIGTERM', 'uncaughtException'] as const;
+  const events = [...stopSignals, 'uncaughtException'] as const;
   for (const event of events) process.on(event, failure.reject);
   const interruption = new AbortController();
   const stack = new AsyncDisposableStack();
