@@ -1,11 +1,11 @@
 import { parseArgs } from 'node:util';
 import { measure as measureJobs } from '../src/cloud-disk/jobs.ts';
-import { type Plan, systems, usualPlan } from '../src/cloud-disk/plan.ts';
+import { jobSystems, type Plan, recordSystems, systems, usualPlan } from '../src/cloud-disk/plan.ts';
 import { measure as measureRecords } from '../src/cloud-disk/records.ts';
 import { findCheckout } from '../src/cluster/start.ts';
 import { type Layout, printPart } from '../src/figures/run/print-part.ts';
 import { printMachine } from '../src/machine.ts';
-import { readInteger, readNumber, readParts } from '../src/options.ts';
+import { OptionError, readInteger, readNumber, readParts } from '../src/options.ts';
 
 /** Records and jobs beside other systems, on disks whose writes take a millisecond. */
 const { values } = parseArgs({
@@ -19,7 +19,6 @@ const { values } = parseArgs({
   },
 });
 const parts = { records: measureRecords, jobs: measureJobs };
-const chosenParts = readParts('only', values.only, ['records', 'jobs']);
 const warmUpSeconds = values['warm-up-seconds'] && readNumber('warm-up-seconds', values['warm-up-seconds']);
 const plan: Plan = {
   systems: readParts('systems', values.systems, systems),
@@ -27,9 +26,16 @@ const plan: Plan = {
   rounds: readInteger('rounds', values.rounds, 1, 100),
   ...(warmUpSeconds && { warmUp: { minSeconds: warmUpSeconds, maxSeconds: warmUpSeconds } }),
 };
+const partSystems = { records: recordSystems, jobs: jobSystems };
+const chosenParts = readParts('only', values.only, ['records', 'jobs']).filter((part) => {
+  if (plan.checkouts.length > 0 || partSystems[part].some((name) => plan.systems.includes(name))) return true;
+  if (values.only === undefined) return false;
+  throw new OptionError(`--systems has no system of the part ${part}; it has: ${partSystems[part].join(', ')}`);
+});
 const layout: Layout = {
   titles: {
     'cloud-records-12': 'Records with three replicas: 50 callers, 12 partitions',
+    'cloud-records-clients': 'Records with three replicas: 50 callers with a client each, 12 partitions',
     'cloud-records-1': 'Records with three replicas: 50 callers, one partition',
     'cloud-records-lone': 'Records with three replicas: one caller',
     'cloud-jobs': 'Jobs on one server: 50 callers',

@@ -1,12 +1,15 @@
 import type { Checkout } from '../cluster/start.ts';
 import type { WarmUpLimits } from '../warm-up.ts';
 
-const recordSystems = ['streambus', 'nats', 'kafka'] as const;
+export const recordSystems = ['streambus', 'nats', 'nats-unsynced', 'kafka'] as const;
 export const jobSystems = [
   'streambus',
   'bullmq',
+  'bullmq-workers',
+  'bullmq-everysec',
   'pg-boss',
   'pg-boss-polling',
+  'pg-boss-batched',
   'graphile',
   'graphile-batched',
 ] as const;

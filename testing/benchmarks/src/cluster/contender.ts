@@ -44,15 +44,6 @@ export async function createMeasuredTopic(
   await whenInSync(bootstrap.split(',')[0] ?? bootstrap, name);
 }
 
-/** Changes when records of a topic count as acknowledged. */
-export async function setFlush({ bootstrap }: Contender, topic: string, flush: Flush): Promise<void> {
-  await using cluster = connect(bootstrap);
-  await cluster.admin.configure({ topic }, { 'streambus.flush': flush }).catch((thrown) => {
-    requireKafka(thrown);
-    return cluster.admin.configure({ topic }, { 'flush.messages': flush === 'acked' ? 1 : undefined });
-  });
-}
-
 /** Removes it, and its bytes from the disks. */
 export async function deleteMeasuredTopic({ bootstrap }: Contender, name: string): Promise<void> {
   await using cluster = connect(bootstrap);

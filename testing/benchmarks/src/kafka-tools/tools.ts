@@ -3,8 +3,7 @@ import { javaLibraries } from '@streambus-testing/ecosystem';
 import { runProgram } from '@streambus-testing/harness';
 import { whenInSync } from '../broker/cluster-calls.ts';
 import { cpuTimeMs } from '../broker/process-usage.ts';
-import { type Contender, deleteMeasuredTopic, setFlush } from '../cluster/contender.ts';
-import type { Flush } from '../cluster/plan.ts';
+import { type Contender, deleteMeasuredTopic } from '../cluster/contender.ts';
 
 const recordBytes = 1000;
 const producerBufferBytes = 32 * 1024 * 1024;
@@ -19,15 +18,13 @@ export interface Task {
   readonly topic: string;
   readonly partitions: number;
   readonly records: number;
-  /** With `default`, StreamBus syncs and Apache Kafka does not. */
-  readonly flush: Flush | 'default';
   /** The tools that are left out. Their figures are NaN. */
   readonly skipped: readonly ('consume' | 'latency')[];
 }
 
 /** Runs Kafka's three performance tools on a new topic that has a replica on every broker. @throws MissingError */
 export async function runTools(contender: Contender, task: Task): Promise<Figures> {
-  const { topic, partitions, records, flush, skipped } = task;
+  const { topic, partitions, records, skipped } = task;
   const { name, bootstrap, pids } = contender;
   const classPath = `${await javaLibraries('tools.xml')}/*`;
   const brokersMs = (): number => pids.reduce((sum, pid) => sum + cpuTimeMs(pid), 0);
@@ -48,7 +45,6 @@ export async function runTools(contender: Contender, task: Task): Promise<Figure
   await using cluster = connect(bootstrap);
   await cluster.admin.createTopic(topic, { partitions, replicas: pids.length });
   await whenInSync(bootstrap.split(',')[0] ?? bootstrap, topic);
-  if (flush !== 'default') await setFlush(contender, topic, flush);
   const notMeasured = [Number.NaN, Number.NaN] as const;
   // The measured time includes draining what the warm-up left in the producer's buffer, so a short run has none.
   const warmUpRecords = records * recordBytes > 15 * producerBufferBytes ? records / 2 : 0;

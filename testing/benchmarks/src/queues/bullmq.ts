@@ -5,7 +5,8 @@ import { type Contender, type JobData, printUnexpected } from './contender.ts';
 /** BullMQ starts jobs without a priority first, and handles them faster than the others. */
 const priorities = { high: 0, normal: 1, low: 2 } as const;
 
-export async function startBullMq(directory: string, sync: RedisSync): Promise<Contender> {
+/** @param workers - share the concurrency. A worker fetches one job at a time, and each fetch waits for a sync. */
+export async function startBullMq(directory: string, sync: RedisSync, workers = 1): Promise<Contender> {
   const server = await startRedis(directory, sync);
   const { connection } = server;
   return {
@@ -22,11 +23,14 @@ export async function startBullMq(directory: string, sync: RedisSync): Promise<C
         add: (data, { id, delayMs = 0, priority = 'high' }) =>
           queue.add('job', data, { delay: delayMs, priority: priorities[priority], ...(id && { jobId: id }) }),
         async work(concurrency, handler) {
-          const worker = new Worker<JobData>(name, (job) => handler(job.data), { connection, concurrency });
-          worker.on('error', (error) => console.error(error));
-          worker.on('failed', (_job, error) => printUnexpected(error));
-          await worker.waitUntilReady();
-          return () => worker.close();
+          const options = { connection, concurrency: Math.ceil(concurrency / workers) };
+          const started = Array.from({ length: workers }, () =>
+            new Worker<JobData>(name, (job) => handler(job.data), options)
+              .on('error', (error) => console.error(error))
+              .on('failed', (_job, error) => printUnexpected(error)),
+          );
+          await Promise.all(started.map((worker) => worker.waitUntilReady()));
+          return () => Promise.all(started.map((worker) => worker.close()));
         },
         cancel: async (id) => (await queue.remove(id)) === 1,
         resultOf: async (id) => (await queue.getJob(id))?.returnvalue,

@@ -1,4 +1,5 @@
-import { type Job, type JobResult, PgBoss } from 'pg-boss';
+import { type Job, type JobInsert, type JobResult, PgBoss } from 'pg-boss';
+import { joinCalls } from '../join-calls.ts';
 import type { Contender, JobData } from './contender.ts';
 import { startQueueDatabase } from './postgres.ts';
 
@@ -11,12 +12,14 @@ export interface PgBossOptions {
   readonly directory?: string;
   /** Whether each add wakes the worker with a NOTIFY, which keeps adds from sharing a sync. Default true. */
   readonly notifies?: boolean;
+  /** Joins concurrent adds into one call of `insert`. */
+  readonly batchesAdds?: boolean;
 }
 
 /** @param callers - each gets a connection, so that their statements run at the same time */
 export async function startPgBoss(
   callers: number,
-  { directory, notifies = true }: PgBossOptions = {},
+  { directory, notifies = true, batchesAdds = false }: PgBossOptions = {},
 ): Promise<Contender> {
   await using stack = new AsyncDisposableStack();
   const max = callers + 10;
@@ -33,13 +36,16 @@ export async function startPgBoss(
     versions: { PostgreSQL: server.version },
     async openQueue(name, retrySeconds) {
       await boss.createQueue(name, { notify: notifies, partition: true, retryLimit: 1, retryDelay: retrySeconds });
+      const addInBatch = joinCalls((jobs: JobInsert[]) => boss.insert(name, jobs));
       return {
-        add: (data, { id, delayMs, priority = 'normal' }) =>
-          boss.send(name, data, {
+        add(data, { id, delayMs, priority = 'normal' }) {
+          const options = {
             priority: priorities[priority],
             ...(id && { id }),
             ...(delayMs && { startAfter: new Date(Date.now() + delayMs) }),
-          }),
+          };
+          return batchesAdds ? addInBatch({ data, ...options }) : boss.send(name, data, options);
+        },
         async work(concurrency, handler) {
           const run = ({ id, data }: Job<JobData>): Promise<JobResult> =>
             handler(data).then(

@@ -3,7 +3,7 @@ import { Latencies } from '../statistics.ts';
 import type { Topic } from './replicated-system.ts';
 
 /** Sends one record, and resolves with its latency in milliseconds. */
-type Call = () => Promise<number>;
+type Call = (caller: number) => Promise<number>;
 
 interface Sample {
   readonly count: number;
@@ -17,9 +17,9 @@ interface Sample {
 /** Times a record until it is acknowledged. */
 export function timeAcknowledgement(topic: Topic, recordBytes: number): Call {
   const value = Buffer.alloc(recordBytes, 'x');
-  return async () => {
+  return async (caller) => {
     const startMs = performance.now();
-    await topic.send(value);
+    await topic.send(value, caller);
     return performance.now() - startMs;
   };
 }
@@ -36,9 +36,9 @@ export async function runCallers(
   let count = 0;
   const cpuBeforeMs = cpuMs();
   const startMs = performance.now();
-  const loop = async (): Promise<void> => {
+  const loop = async (_: unknown, caller: number): Promise<void> => {
     do {
-      latencies.add(await call());
+      latencies.add(await call(caller));
       count++;
     } while (performance.now() - startMs < durationMs);
   };

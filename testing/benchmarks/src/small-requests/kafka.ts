@@ -2,6 +2,7 @@ import { connect } from '../clients/streambus-package.ts';
 import { type Contender, createMeasuredTopic, deleteMeasuredTopic } from '../cluster/contender.ts';
 import { startKafka as startBrokers } from '../cluster/start.ts';
 import { joinCalls } from '../join-calls.ts';
+import { pickInTurn } from '../pick-in-turn.ts';
 import type { ReplicatedSystem, Topic, TopicOptions } from './replicated-system.ts';
 
 /** A fetcher syncs its partitions one after the other. Kafka assigns them by index, so each of 12 gets its own. */
@@ -21,24 +22,28 @@ export async function startKafka(directory: string): Promise<ReplicatedSystem> {
 /**
  * Kafka handles one request of a connection at a time, and syncs its partitions one after the other. So each partition
  * has its own producer, and concurrent sends are joined into larger batches. Together, these about double its rate.
+ * Callers with their own clients can do neither.
  */
 async function createTopic(
   cluster: Contender,
   name: string,
   partitions: number,
-  { isKept = false, flush = 'acked' }: TopicOptions = {},
+  { isKept = false, flush = 'acked', clients = 1 }: TopicOptions = {},
 ): Promise<Topic> {
   await createMeasuredTopic(cluster, name, partitions, flush);
   const stack = new AsyncDisposableStack();
   if (!isKept) stack.defer(() => deleteMeasuredTopic(cluster, name));
-  const producers = Array.from({ length: partitions }, () => stack.use(connect(cluster.bootstrap)));
+  const isShared = clients === 1;
+  const producers = Array.from({ length: isShared ? partitions : clients }, () =>
+    stack.use(connect(cluster.bootstrap)),
+  );
   let sent = 0;
-  const send = async (value: Uint8Array): Promise<unknown> => {
+  const send = (value: Uint8Array, caller: number): Promise<unknown> => {
     const partition = sent++ % partitions;
-    return producers[partition]?.send(name, { partition, value });
+    return pickInTurn(producers, isShared ? partition : caller).send(name, { partition, value });
   };
   return {
-    send: partitions === 1 ? send : joinCalls((values) => Promise.all(values.map(send))),
+    send: isShared && partitions > 1 ? joinCalls((values) => Promise.all(values.map(send))) : send,
     [Symbol.asyncDispose]: () => stack.disposeAsync(),
   };
 }

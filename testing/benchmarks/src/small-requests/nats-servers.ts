@@ -31,8 +31,12 @@ export async function findNats(directory: string): Promise<string> {
   return built.binary;
 }
 
-/** Starts three servers that sync every write. They may not be listening yet when this resolves. */
-export async function startNatsServers(binary: string, directory: string): Promise<NatsServers> {
+/**
+ * Starts three servers. They may not be listening yet when this resolves.
+ *
+ * @param syncs - whether they sync every write, which by default NATS does not
+ */
+export async function startNatsServers(binary: string, directory: string, syncs: boolean): Promise<NatsServers> {
   const servers: { readonly name: string; readonly client: string; readonly peer: string }[] = [];
   for (const id of [1, 2, 3])
     servers.push({
@@ -49,7 +53,7 @@ export async function startNatsServers(binary: string, directory: string): Promi
     const config = {
       server_name: name,
       listen: client,
-      jetstream: { store_dir: `${directory}/${name}`, sync_interval: 'always' },
+      jetstream: { store_dir: `${directory}/${name}`, ...(syncs && { sync_interval: 'always' }) },
       cluster: { name: 'bench', listen: peer, routes },
     };
     await writeFile(file, JSON.stringify(config, null, 2));

@@ -1,6 +1,7 @@
 import { startBrokerProcesses } from '@streambus-testing/harness';
 import { connect } from '../clients/streambus-package.ts';
 import { type Contender, createMeasuredTopic, deleteMeasuredTopic } from '../cluster/contender.ts';
+import { pickInTurn } from '../pick-in-turn.ts';
 import type { ReplicatedSystem, Topic, TopicOptions } from './replicated-system.ts';
 
 /** Starts three brokers. @param binary - the `bin/streambus.js` of another build */
@@ -20,15 +21,15 @@ async function createTopic(
   cluster: Contender,
   name: string,
   partitions: number,
-  { isKept = false }: TopicOptions = {},
+  { isKept = false, clients = 1 }: TopicOptions = {},
 ): Promise<Topic> {
   await createMeasuredTopic(cluster, name, partitions, 'acked');
   const stack = new AsyncDisposableStack();
   if (!isKept) stack.defer(() => deleteMeasuredTopic(cluster, name));
-  const producer = stack.use(connect(cluster.bootstrap));
+  const producers = Array.from({ length: clients }, () => stack.use(connect(cluster.bootstrap)));
   let key = 0;
   return {
-    send: (value) => producer.send(name, { key: String(key++), value }),
+    send: (value, caller) => pickInTurn(producers, caller).send(name, { key: String(key++), value }),
     [Symbol.asyncDispose]: () => stack.disposeAsync(),
   };
 }

@@ -2,7 +2,7 @@ import { runOrThrow } from '@streambus-testing/harness';
 import { runCallers, timeAcknowledgement } from '../../small-requests/callers.ts';
 import { startNats } from '../../small-requests/nats.ts';
 import { findNats } from '../../small-requests/nats-servers.ts';
-import type { ReplicatedSystem } from '../../small-requests/replicated-system.ts';
+import type { ReplicatedSystem, TopicOptions } from '../../small-requests/replicated-system.ts';
 import { startStreamBus } from '../../small-requests/streambus.ts';
 import { coldLimits, shortLimits } from '../../warm-up.ts';
 import type { PartContext } from '../part.ts';
@@ -19,22 +19,21 @@ export async function measure(context: PartContext): Promise<void> {
   await compareNewBrokers(context, ours);
 
   const nats = stack.use(await startNats(binary, `${directory}/nats`));
-  const windowMs = recorder.size(2000, 200);
-  await using oneStream = await openLoad('one-stream', nats, 1);
-  await recorder.warmUp('one NATS stream', shortLimits, () => oneStream.run(callers, windowMs / 2));
-  for (const partitions of [1, 12, 100]) {
-    await using topic = await openLoad('streambus', ours, partitions);
-    await using streams = await openLoad('nats', nats, partitions);
-    const loads = [topic, streams];
+  const windowMs = recorder.size(1000, 100);
+  const compare = async (id: string, count: number, loads: readonly Load[]): Promise<void> => {
     for (const { name, run } of loads)
-      await recorder.warmUp(`${name} with ${partitions} partitions`, shortLimits, () => run(callers, windowMs / 2));
-    const compared = partitions === 1 ? loads : [streams, topic, oneStream];
-    await recorder.compare(`callers-${partitions}`, 5, compared, ({ run }) => run(callers, windowMs));
-    if (partitions > 1) continue;
-    for (const { name, run } of loads)
-      await recorder.warmUp(`${name} with a lone caller`, shortLimits, () => run(1, windowMs / 2));
-    await recorder.compare('lone-caller', 5, loads, ({ run }) => run(1, windowMs / 2));
+      await recorder.warmUp(`${name} in ${id}`, shortLimits, () => run(count, windowMs));
+    await recorder.compare(id, 5, loads, ({ run }) => run(count, 2 * windowMs));
+  };
+  // One stream is the best case of NATS. The cloud disk has the other shapes.
+  await using stream = await openLoad('nats', nats, 1);
+  {
+    await using partition = await openLoad('streambus', ours, 1);
+    await compare('lone-caller', 1, [partition, stream]);
   }
+  await using batched = await openLoad('nats-batched', nats, 1, { isBatched: true });
+  await using topic = await openLoad('streambus', ours, 100);
+  await compare('callers-100', callers, [topic, stream, batched]);
 }
 
 /** The client's process is warm for both, so the difference is the brokers'. */
@@ -43,7 +42,7 @@ async function compareNewBrokers({ recorder, directory }: PartContext, cluster: 
   await using warm = await openLoad('warm', cluster, 12);
   await recorder.warmUp('three brokers', coldLimits, () => warm.run(callers, 2 * secondMs));
   let starts = 0;
-  await recorder.compare('new-brokers', 5, [{ name: 'streambus' }, warm], async (system) => {
+  await recorder.compare('new-brokers', 3, [{ name: 'streambus' }, warm], async (system) => {
     if (system === warm) return await warm.run(callers, 3 * secondMs);
     await using brokers = await startStreamBus(`${directory}/new-${++starts}`);
     await using load = await openLoad('new', brokers, 12);
@@ -52,8 +51,10 @@ async function compareNewBrokers({ recorder, directory }: PartContext, cluster: 
   });
 }
 
-async function openLoad(name: string, system: ReplicatedSystem, partitions: number) {
-  const topic = await system.createTopic(`${name}-${partitions}`, partitions);
+type Load = Awaited<ReturnType<typeof openLoad>>;
+
+async function openLoad(name: string, system: ReplicatedSystem, partitions: number, options?: TopicOptions) {
+  const topic = await system.createTopic(`${name}-${partitions}`, partitions, options);
   const call = timeAcknowledgement(topic, recordBytes);
   return {
     name,

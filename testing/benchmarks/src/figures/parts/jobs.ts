@@ -21,12 +21,14 @@ export async function measure({ recorder, stack, directory }: PartContext): Prom
     return { perSecond: jobsPerSecond, ...others };
   };
   for (const load of ['plain', 'retry'] as const) {
-    const limits = load === 'plain' ? coldLimits : shortLimits;
-    for (const system of systems)
-      await recorder.warmUp(`${system.name} with ${load} jobs`, limits, () => run(system, load));
-    await recorder.compare(`jobs-${load}`, 5, systems, (system) => run(system, load));
+    for (const system of systems) {
+      const limits = load === 'plain' && system.name === 'streambus' ? coldLimits : shortLimits;
+      const window = { seconds: plan.seconds / (load === 'plain' ? 2 : 4) };
+      await recorder.warmUp(`${system.name} with ${load} jobs`, limits, () => run(system, load, window));
+    }
+    await recorder.compare(`jobs-${load}`, 3, systems, (system) => run(system, load));
   }
-  await recorder.compare('jobs-lone', 5, systems, (system) => run(system, 'plain', { callers: 1, concurrency: 1 }));
+  await recorder.compare('jobs-lone', 3, systems, (system) => run(system, 'plain', { callers: 1, concurrency: 1 }));
   await recorder.compare('jobs-latency', 3, systems, async (system) => {
     const { p50Ms, p99Ms } = await measureLatency(system, plan);
     return { p50Ms, p99Ms };

@@ -7,7 +7,7 @@ import {
   startSyncedCluster,
   untilQuiet,
 } from '../../sustained/disruptions.ts';
-import { coldLimits } from '../../warm-up.ts';
+import { coldLimits, kafkaLimits } from '../../warm-up.ts';
 import { compileLoadProgram, noteKafkaVersion, type PartContext } from '../part.ts';
 
 /** Three brokers beside Apache Kafka with equal work: the maximum rate, and disruptions at half of the lower one. */
@@ -18,8 +18,10 @@ export async function measure(context: PartContext): Promise<void> {
   const clusters = [await startSyncedCluster(stack, 'streambus'), await startSyncedCluster(stack, 'kafka')];
   const windowMs = recorder.size(3000, 1000);
   const flood = async (cluster: TlsCluster) => ({ perSecond: await measureMaximum(program, cluster, windowMs) });
-  for (const cluster of clusters)
-    await recorder.warmUp(`${cluster.name} under sustained load`, coldLimits, () => flood(cluster));
+  for (const cluster of clusters) {
+    const limits = cluster.name === 'streambus' ? coldLimits : kafkaLimits;
+    await recorder.warmUp(`${cluster.name} under sustained load`, limits, () => flood(cluster));
+  }
 
   const maxima = new Map(clusters.map((cluster) => [cluster, [] as number[]]));
   await recorder.compare('maximum', 3, clusters, async (cluster) => {
@@ -31,8 +33,8 @@ export async function measure(context: PartContext): Promise<void> {
   const rate = Math.round(Math.min(...Array.from(maxima.values(), median)) / 2);
 
   for (const disruption of disruptions) {
-    await recorder.compare(disruption, disruption === 'none' ? 3 : 5, clusters, async (cluster, round) => {
-      // Five restarts of a whole Kafka cluster would not fit into the hour, so a round restarts the next broker.
+    await recorder.compare(disruption, 3, clusters, async (cluster, round) => {
+      // Restarting a whole Kafka cluster takes minutes, so a round restarts the next broker.
       const restartedIds = [1 + (round % cluster.pids.length)];
       const { worstP99Ms, durationSeconds, seconds, events } = await measureDisruption(
         program,
