@@ -13,6 +13,8 @@ export interface BrokerOptions {
   readonly binary: string;
   /** Further flags of `streambus start`. */
   readonly flags: readonly string[];
+  /** Whether Kafka syncs every write, which by default it does not. Default true. */
+  readonly kafkaSyncs?: boolean;
 }
 
 type Configure = (machines: Machines, id: number, options: BrokerOptions) => Promise<ClientCommand>;
@@ -20,7 +22,7 @@ type Configure = (machines: Machines, id: number, options: BrokerOptions) => Pro
 const votersOf = (machines: Machines): string =>
   brokerIds.map((id) => `${id}@${machines.hostOf(id)}:${ports.peers}`).join();
 
-/** All sync every write and need two copies of three. Their timeouts have the defaults. */
+/** All need two copies of three, and sync every write unless the options say otherwise. Their timeouts have the defaults. */
 const configure: Readonly<Record<System, Configure>> = {
   async streambus(machines, id, { binary, flags }) {
     const settings = Object.entries({
@@ -36,7 +38,7 @@ const configure: Readonly<Record<System, Configure>> = {
     return { command: process.execPath, parameters: [binary, 'start', '--listen-insecure', ...settings, ...flags] };
   },
 
-  async kafka(machines, id) {
+  async kafka(machines, id, { kafkaSyncs = true }) {
     const [host, file] = [machines.hostOf(id), `${machines.directory}/${id}.properties`];
     const properties = Object.entries({
       'process.roles': 'broker,controller',
@@ -45,7 +47,7 @@ const configure: Readonly<Record<System, Configure>> = {
       'controller.listener.names': 'CONTROLLER',
       listeners: `PLAINTEXT://${host}:${ports.clients},CONTROLLER://${host}:${ports.peers}`,
       'log.dirs': machines.dataDirectoryOf(id),
-      'log.flush.interval.messages': 1,
+      ...(kafkaSyncs && { 'log.flush.interval.messages': 1 }),
       'min.insync.replicas': 2,
       // As in StreamBus. Otherwise the next incident would have to wait for five minutes.
       'leader.imbalance.check.interval.seconds': 5,

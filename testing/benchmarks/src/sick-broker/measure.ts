@@ -92,8 +92,14 @@ export async function measureIncident(
 /** A demotion lasts twice as long as the one before, so a series of incidents would take hours. */
 async function endDemotions({ cluster, signal }: Bench): Promise<void> {
   await sleep(measuredWindowMs, undefined, { signal });
-  for (const { broker, kind } of await readProblems(cluster))
-    if (kind === 'demoted' || kind === 'recovering') await runCommand(cluster, 'cluster', 'resume', `${broker}`);
+  const endMs = Date.now() + healthyTimeoutMs;
+  // A broker that was fenced several times is demoted when it returns, which can be later than this.
+  while (Date.now() < endMs) {
+    for (const { broker, kind } of await readProblems(cluster))
+      if (kind === 'demoted' || kind === 'recovering') await runCommand(cluster, 'cluster', 'resume', `${broker}`);
+    if (await cluster.operator.call('isBalanced', cluster.addresses)) return;
+    await sleep(1000, undefined, { signal });
+  }
 }
 
 const floods: Readonly<Record<string, Flood>> = {
