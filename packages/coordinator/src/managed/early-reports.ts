@@ -11,6 +11,7 @@ export class EarlyReports<Given, Report> {
   #waitMs = 0;
   #untilMs = 0;
   #latest: Report | undefined;
+  #revokesFirst = false;
 
   /** @param names - whether a report includes any part of what was assigned */
   constructor(names: (report: Report, given: Given) => boolean) {
@@ -22,9 +23,12 @@ export class EarlyReports<Given, Report> {
    *
    * @param given - only what is new in this response, if anything: the member may still be starting earlier parts, and
    *   would report those first
+   * @param revokesFirst - the member has missed a response, so this one also takes something away. It starts the new
+   *   parts only after it has given that up, and the wait counts from its next report
    */
-  give(given: Given, nowMs: number, heartbeatIntervalMs: number): void {
+  give(given: Given, nowMs: number, heartbeatIntervalMs: number, revokesFirst = false): void {
     this.#given = given;
+    this.#revokesFirst = revokesFirst;
     this.#waitMs = heartbeatIntervalMs / 2;
     this.#untilMs = nowMs + this.#waitMs;
   }
@@ -54,6 +58,8 @@ export class EarlyReports<Given, Report> {
   read(report: Report | undefined, nowMs: number): Report | undefined {
     const given = this.#given;
     if (given === undefined) return report;
+    if (this.#revokesFirst) this.#untilMs = nowMs + this.#waitMs;
+    if (report !== undefined) this.#revokesFirst = false;
     const latest = report ?? this.#latest;
     const counts = latest !== undefined && this.#names(latest, given);
     if (!counts && nowMs < this.#untilMs) {

@@ -7,6 +7,8 @@ describe('consumers crash, stop, get stuck and lose responses; coordinators fail
 
   it.each(seeds)('the same while classic consumers join and leave, TEST_SEED=%i', (seed) => void simulate(seed, 3));
 
+  it('a member that missed a response revokes one partition before it starts another', () => void simulate(291995215));
+
   it('causes what it is for', () => {
     const errors = new Set<string>();
     for (let seed = 0; seed < 5; seed++) {

@@ -14,6 +14,7 @@ import type { ConsumerMember } from './member.ts';
 import {
   areListed,
   listPartitions,
+  listsAny,
   type OwnedPartitions,
   owns,
   partitionsFrom,
@@ -134,7 +135,10 @@ function continueMember(
   const given = isRepeated
     ? withoutPartitions(assigned, partitionsFrom(request.topicPartitions ?? [], memberEpoch))
     : added;
-  if (given.size > 0) member.reports.give(given, monotonicMs, times.heartbeatIntervalMs);
+  if (given.size > 0) {
+    const revokesFirst = listsAny(request.topicPartitions ?? [], member.current.revoking);
+    member.reports.give(given, monotonicMs, times.heartbeatIntervalMs, revokesFirst);
+  }
   const isShown =
     request.memberEpoch === 0 ||
     isComplete(request) ||

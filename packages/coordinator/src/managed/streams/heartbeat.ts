@@ -143,7 +143,10 @@ function continueMember(
   const { assigned } = member.current;
   const added = withoutTasksByRole(assigned, before.tasks);
   const given = isWithoutTasks(added) && reported !== undefined ? withoutTasksByRole(assigned, reported) : added;
-  if (!isWithoutTasks(given)) member.reports.give(given, monotonicMs, heartbeatIntervalMs);
+  if (!isWithoutTasks(given)) {
+    const revokesFirst = reported !== undefined && !isWithoutTasks(withoutTasksByRole(reported, assigned));
+    member.reports.give(given, monotonicMs, heartbeatIntervalMs, revokesFirst);
+  }
   if (request.shutdownApplication) streams.shutdownBy = member.memberId;
   return respond(change, member, request, { ...before, isAssigned });
 }
