@@ -68,7 +68,7 @@ describe('every test file belongs to a job', () => {
 
   it('npm test runs the package of each ordinary file', () => {
     const directories = testTasks
-      .filter((task) => task.command.endsWith(` --project ${task.package}`))
+      .filter((task) => /^node [./]+scripts\/test-package\.mjs\b/.test(task.command))
       .map(({ directory }) => `${directory}/`);
     expect(tests.filter((file) => !isLong(file) && !directories.some((one) => file.startsWith(one)))).toEqual([]);
   });
