@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findings } from '../sick-broker/scenarios/findings.ts';
 import { drawDisruptions } from './chart.ts';
-import { formatRounds, formatTable, readRow, renderGrid, renderSlower, renderTable } from './render.ts';
+import { formatRounds, formatTable, readCell, readRow, renderGrid, renderSlower, renderTable } from './render.ts';
 import type { Results } from './results.ts';
-import { brokerFailures, grids, headlines, rates, tables } from './tables.ts';
+import { failureColumns, faults, grids, headlines, rates, tables } from './tables.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 const pages = [
@@ -60,7 +60,7 @@ function renderHeadlines(results: Results): string {
     `${formatRounds(readRow(results, row).ratios)} times as ${rates.has(row.figure) ? 'many' : 'long'}`,
   ]);
   return formatTable(
-    [`on ${results.machine.cores} cores that clients and servers share`, 'StreamBus: median (range)'],
+    [`per second, on ${results.machine.cores} cores that clients and servers share`, 'StreamBus: median (range)'],
     rows,
   );
 }
@@ -81,9 +81,12 @@ function renderSeveralFaults(results: Results): string {
 }
 
 function renderBrokerFailure(results: Results): string {
-  const rows = brokerFailures.map((row) => {
-    const { ours, theirs } = readRow(results, row);
-    return [row.label, ...[ours, theirs].map((delaysMs) => formatRounds(delaysMs.map((ms) => ms / 1000)))];
-  });
-  return formatTable(['longest delay of a record, in seconds', 'StreamBus', 'Apache Kafka'], rows);
+  const rows = Object.entries(faults).map(([id, label]) => [
+    label,
+    ...failureColumns.map(({ system, client }) => {
+      const delaysMs = readCell(results, { comparison: `sick-${id}-${client}`, figure: 'longestMs', system });
+      return formatRounds(delaysMs.map((ms) => ms / 1000));
+    }),
+  ]);
+  return formatTable(['longest delay of a record, s', ...failureColumns.map(({ heading }) => heading)], rows);
 }

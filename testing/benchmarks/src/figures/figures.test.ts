@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { becomesIdle, describeMachine } from '../machine.ts';
 import { Recorder } from './recorder.ts';
-import { formatRounds, renderSlower, renderTable } from './render.ts';
+import { formatRounds, readRow, renderSlower, renderTable } from './render.ts';
 import type { PartResult, Results } from './results.ts';
 
 function partWith(comparisons: PartResult['comparisons']): PartResult {
@@ -36,6 +36,19 @@ it("a ratio is the median of the rounds' ratios", () => {
 it('a lower rate and a higher latency count as slower', () => {
   expect(renderSlower(resultsWith([1], [2]), [table])).toBe('- **Load**, produce: 0.50 times the rate.');
   expect(renderSlower(resultsWith([2], [1]), [table])).toBe('- **Load**, latency: 2.0 times as long.');
+});
+
+it('a ratio that is shown as 1.0 does not count as slower', () => {
+  expect(renderSlower(resultsWith([1.001], [1]), [table])).not.toContain('Load');
+});
+
+it('of several setups of a peer, the best is compared', () => {
+  const roundsOf = (value: number) => [{ perSecond: value, p99Ms: value }];
+  const part = partWith({ load: { streambus: roundsOf(4), low: roundsOf(2), high: roundsOf(8) } });
+  const results = { ...resultsWith([], []), parts: { part } };
+  const ratiosOf = (peer: string[]) => table.rows.map((row) => readRow(results, { ...row, peer }).ratios);
+  expect(ratiosOf(['low', 'high'])).toEqual([[0.5], [2]]);
+  expect(ratiosOf(['low', 'missing'])).toEqual([[], []]);
 });
 
 it('rounds alternate, and a failure keeps the whole rounds before it', async () => {

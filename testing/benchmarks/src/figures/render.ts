@@ -13,7 +13,7 @@ export function formatRounds(values: readonly number[]): string {
   return values.length === 1 ? `${middle}` : `${middle} (${lowest}–${highest})`;
 }
 
-function readCell(results: Results, { comparison, figure, system = 'streambus' }: Cell): number[] {
+export function readCell(results: Results, { comparison, figure, system = 'streambus' }: Cell): number[] {
   return (findComparison(results, comparison)[system] ?? []).map(({ [figure]: value }) => {
     if (typeof value !== 'number') throw new Error(`a round of ${system} in ${comparison} has no ${figure}`);
     return value;
@@ -22,7 +22,11 @@ function readCell(results: Results, { comparison, figure, system = 'streambus' }
 
 export function readRow(results: Results, row: Row, table?: Table) {
   const ours = readCell(results, row);
-  const theirs = readCell(results, { ...row, system: row.peer ?? table?.peer?.system ?? '' });
+  const peers = [row.peer ?? table?.peer?.system ?? ''].flat().map((system) => readCell(results, { ...row, system }));
+  const sign = rates.has(row.figure) ? -1 : 1;
+  const [best = []] = peers.toSorted((one, other) => sign * (median(one) - median(other)));
+  // A setup that is missing might have been the best.
+  const theirs = peers.some(({ length }) => length === 0) ? [] : best;
   const ratios = theirs.map((value, round) => (ours[round] ?? Number.NaN) / value);
   return { ours, theirs, ratios };
 }
@@ -44,13 +48,15 @@ export function renderGrid(results: Results, { headings, rows }: Grid): string {
   );
 }
 
-/** Lists every row whose median ratio favors the peer. */
+/** Lists every row whose median ratio, as it is shown, favors another product. */
 export function renderSlower(results: Results, tables: readonly Table[]): string {
-  const lines = tables.flatMap((table) =>
+  const products = tables.filter(({ isReference }) => !isReference);
+  const lines = products.flatMap((table) =>
     table.rows.flatMap((row) => {
       const { ratios } = readRow(results, row, table);
       const isRate = rates.has(row.figure);
-      if (!(isRate ? median(ratios) < 1 : median(ratios) > 1)) return [];
+      const shown = Number(median(ratios).toPrecision(2));
+      if (!(isRate ? shown < 1 : shown > 1)) return [];
       const withoutUnit = row.label.replace(/, [^,]+$/, '');
       const cost = cpuTimes.has(row.figure) ? 'the CPU time' : 'as long';
       return `- **${table.title}**, ${withoutUnit}: ${formatRounds(ratios)} times ${isRate ? 'the rate' : cost}.`;

@@ -5,8 +5,8 @@ export interface Row {
   readonly label: string;
   readonly comparison: string;
   readonly figure: string;
-  /** The system in the result file that StreamBus is compared with, if it is not the table's. */
-  readonly peer?: string;
+  /** The system in the result file that StreamBus is compared with, if it is not the table's. Of several, the best. */
+  readonly peer?: string | readonly string[];
   /** Default: `streambus`. */
   readonly system?: string;
 }
@@ -15,6 +15,8 @@ export interface Table {
   readonly title: string;
   /** Without a peer, a table has no ratios. */
   readonly peer?: { readonly system: string; readonly heading: string };
+  /** The peer is not a product that a user could choose instead. */
+  readonly isReference?: boolean;
   readonly rows: readonly Row[];
 }
 
@@ -31,13 +33,19 @@ export const rates: ReadonlySet<string> = new Set(['perSecond', 'produced', 'con
 
 export const cpuTimes: ReadonlySet<string> = new Set(['cpuUs', 'percentOfCore']);
 
-function row(label: string, comparison: string, figure = 'perSecond', peer?: string): Row {
+function row(label: string, comparison: string, figure = 'perSecond', peer?: Row['peer']): Row {
   return { label, comparison, figure, ...(peer !== undefined && { peer }) };
 }
 
 const kafka = { system: 'kafka', heading: 'Apache Kafka' };
 const nats = { system: 'nats', heading: 'NATS' };
-const faults = { crash: 'crash', starved: 'starved process', silent: 'silent machine' };
+export const faults = {
+  none: 'no fault',
+  starved: 'starved process',
+  silent: 'silent machine',
+  crash: 'crash',
+  'controller-crash': 'crash of the controller',
+};
 const otherClients = { kafkajs: 'kafkajs', platformatic: '@platformatic/kafka', librdkafka: 'librdkafka' };
 
 const otherQueues = {
@@ -45,6 +53,12 @@ const otherQueues = {
   'pg-boss': 'pg-boss',
   'pg-boss-polling': 'pg-boss without `NOTIFY`',
   graphile: 'Graphile Worker',
+};
+const queuesForManyCallers = {
+  ...otherQueues,
+  'bullmq-workers': 'BullMQ with four workers',
+  'pg-boss-batched': 'pg-boss with joined adds',
+  'graphile-batched': 'Graphile Worker with joined adds',
 };
 const loneCloudCaller = [
   row('lone caller, records/s', 'cloud-records-lone'),
@@ -58,9 +72,20 @@ export const tables = {
     title: 'Records on the cloud disk, beside NATS',
     peer: nats,
     rows: [
-      row('1 partition and 1 stream, records/s', 'cloud-records-1'),
-      row('12 partitions and 12 streams, records/s', 'cloud-records-12'),
-      row('12 partitions and 1 stream, records/s', 'cloud-records-12', 'perSecond', 'nats-one-stream'),
+      ...[
+        { label: '1 partition and 1 stream', id: 'cloud-records-1', peer: 'nats' },
+        { label: '12 partitions and 12 streams', id: 'cloud-records-12', peer: 'nats' },
+        { label: '12 partitions and 1 stream', id: 'cloud-records-12', peer: 'nats-one-stream' },
+      ].flatMap(({ label, id, peer }) => [
+        row(`${label}, records/s`, id, 'perSecond', peer),
+        row(`${label} with batches, records/s`, id, 'perSecond', `${peer}-batched`),
+      ]),
+      row(
+        '12 partitions and 1 stream, a client per caller, records/s',
+        'cloud-records-clients',
+        'perSecond',
+        'nats-one-stream',
+      ),
       ...loneCloudCaller,
     ],
   },
@@ -70,6 +95,7 @@ export const tables = {
     rows: [
       row('1 partition, records/s', 'cloud-records-1'),
       row('12 partitions, records/s', 'cloud-records-12'),
+      row('12 partitions, a client per caller, records/s', 'cloud-records-clients'),
       ...loneCloudCaller,
     ],
   },
@@ -77,12 +103,38 @@ export const tables = {
     title: 'Jobs on the cloud disk',
     peer: { system: 'bullmq', heading: 'other queue' },
     rows: [
-      ...Object.entries({ ...otherQueues, 'graphile-batched': 'Graphile Worker with joined adds' }).map(
-        ([peer, name]) => row(`50 callers beside ${name}, jobs/s`, 'cloud-jobs', 'perSecond', peer),
-      ),
+      ...Object.entries(queuesForManyCallers)
+        .toSorted(([one], [other]) => (one < other ? -1 : 1))
+        .map(([peer, name]) => row(`50 callers beside ${name}, jobs/s`, 'cloud-jobs', 'perSecond', peer)),
+      {
+        ...row(
+          'a client per caller, beside BullMQ with four workers, jobs/s',
+          'cloud-jobs',
+          'perSecond',
+          'bullmq-clients',
+        ),
+        system: 'streambus-clients',
+      },
       ...Object.entries(otherQueues).map(([peer, name]) =>
         row(`lone caller beside ${name}, jobs/s`, 'cloud-jobs-lone', 'perSecond', peer),
       ),
+    ],
+  },
+  'less-durable': {
+    title: 'Beside less durable setups',
+    peer: { system: 'bullmq-everysec', heading: 'less durable peer' },
+    rows: [
+      row('BullMQ: 50 callers, jobs/s', 'cloud-jobs'),
+      row('BullMQ: lone caller, jobs/s', 'cloud-jobs-lone'),
+      row(
+        'NATS: 50 callers, 12 partitions and 1 stream, records/s',
+        'cloud-records-12',
+        'perSecond',
+        'nats-unsynced-one-stream',
+      ),
+      row('NATS: lone caller, records/s', 'cloud-records-lone', 'perSecond', 'nats-unsynced'),
+      row('Kafka: 50 callers, 1 partition, records/s', 'cloud-records-1', 'perSecond', 'kafka-unsynced'),
+      row('Kafka: lone caller, records/s', 'cloud-records-lone', 'perSecond', 'kafka-unsynced'),
     ],
   },
   'kafka-defaults': {
@@ -94,19 +146,11 @@ export const tables = {
       row('mean end-to-end latency, ms', 'tools-default', 'endToEndMs'),
     ],
   },
-  'kafka-synced': {
-    title: 'Kafka with equal durability',
-    peer: kafka,
-    rows: [
-      row("one broker, Kafka's producer test, records/s", 'tools-synced', 'produced'),
-      row('three brokers, librdkafka, records/s', 'maximum'),
-    ],
-  },
   sustained: {
     title: 'Sustained load',
     peer: kafka,
     rows: [
-      row('load, records/s', 'none', 'rate'),
+      row('maximum, records/s', 'maximum'),
       row('undisturbed for 10 s: p99 of the worst second, ms', 'none', 'worstP99Ms'),
       row('catch-up: p99 of the worst second, ms', 'catch-up', 'worstP99Ms'),
       row('catch-up: duration, s', 'catch-up', 'durationSeconds'),
@@ -115,24 +159,23 @@ export const tables = {
     ],
   },
   'sick-broker': {
-    title: 'A sick broker',
+    title: 'A sick broker, beside Kafka',
     peer: kafka,
-    rows: [
-      ...Object.entries(faults).map(([name, label]) =>
-        row(`${label}: longest delay, ms`, `${name}-librdkafka`, 'longestMs'),
-      ),
-      row('silent machine, `@streambus/client`: longest delay, ms', 'silent-client', 'longestMs'),
-    ],
+    rows: Object.entries({ librdkafka: 'librdkafka', client: '`@streambus/client`' }).flatMap(([client, name]) =>
+      Object.entries(faults).map(([id, label]) => row(`${label}, ${name}, ms`, `sick-${id}-${client}`, 'longestMs')),
+    ),
+  },
+  'sick-nats': {
+    title: 'A sick broker, beside NATS',
+    peer: nats,
+    rows: Object.entries(faults).map(([id, label]) => row(`${label}, ms`, `sick-${id}-client`, 'longestMs')),
   },
   nats: {
     title: 'NATS JetStream',
     peer: nats,
     rows: [
-      row('1 partition and 1 stream, records/s', 'callers-1'),
-      ...[12, 100].map((count) => row(`${count} partitions and ${count} streams, records/s`, `callers-${count}`)),
-      ...[12, 100].map((count) =>
-        row(`${count} partitions and 1 stream, records/s`, `callers-${count}`, 'perSecond', 'one-stream'),
-      ),
+      row('100 partitions and 1 stream, records/s', 'callers-100'),
+      row('100 partitions and 1 stream with batches, records/s', 'callers-100', 'perSecond', 'nats-batched'),
       row('lone caller: median latency, ms', 'lone-caller', 'p50Ms'),
       row('lone caller: p99 latency, ms', 'lone-caller', 'p99Ms'),
     ],
@@ -160,10 +203,9 @@ export const tables = {
     title: 'The client',
     peer: { system: 'librdkafka', heading: 'other client' },
     rows: ['produce', 'consume'].flatMap((mode) =>
-      Object.entries(otherClients)
-        // The result file has librdkafka's rate with one poll for each record, which understates it.
-        .filter(([peer]) => mode === 'produce' || peer !== 'librdkafka')
-        .map(([peer, name]) => row(`${mode} beside ${name}, records/s`, `client-${mode}`, 'perSecond', peer)),
+      Object.entries(otherClients).map(([peer, name]) =>
+        row(`${mode} beside ${name}, records/s`, `client-${mode}`, 'perSecond', peer),
+      ),
     ),
   },
   store: {
@@ -208,11 +250,13 @@ export const tables = {
   },
   requests: {
     title: 'One record per request',
+    isReference: true,
     peer: { system: 'flat', heading: 'lower bound' },
     rows: [row('100 partitions, µs of CPU time per record', 'single-records', 'cpuUs')],
   },
   'new-brokers': {
     title: 'New brokers',
+    isReference: true,
     peer: { system: 'warm', heading: 'when warm' },
     rows: [row('from second 3 to second 7 of the load, records/s', 'new-brokers')],
   },
@@ -251,31 +295,57 @@ export const grids = {
 /** The ratios in the repository's README. */
 export const headlines: readonly Row[] = [
   row(
-    'jobs per second of 50 callers, beside BullMQ with a Redis that also syncs every write',
-    'jobs-plain',
+    'jobs of 50 callers, beside the fastest of synced BullMQ, pg-boss and Graphile Worker',
+    'cloud-jobs',
     'perSecond',
-    'bullmq',
+    Object.keys(queuesForManyCallers),
+  ),
+  {
+    ...row('the same with a client per caller', 'cloud-jobs', 'perSecond', [
+      'bullmq-clients',
+      'pg-boss',
+      'pg-boss-polling',
+      'graphile',
+    ]),
+    system: 'streambus-clients',
+  },
+  row('the same with one caller', 'cloud-jobs-lone', 'perSecond', Object.keys(otherQueues)),
+  row(
+    'records of 50 callers in 12 partitions, beside synced NATS with 1 or 12 streams',
+    'cloud-records-12',
+    'perSecond',
+    ['nats', 'nats-batched', 'nats-one-stream', 'nats-one-stream-batched'],
   ),
   row(
-    'records per second of 50 callers in 12 partitions, beside 12 synced NATS streams',
-    'callers-12',
+    'records of 50 callers in one partition, beside Apache Kafka set to sync',
+    'cloud-records-1',
     'perSecond',
-    'nats',
+    'kafka',
   ),
-  row('the same beside one synced NATS stream', 'callers-12', 'perSecond', 'one-stream'),
-  row('records per second of three brokers, beside Apache Kafka set to sync', 'maximum', 'perSecond', 'kafka'),
   row(
-    'records per second of one broker, beside Apache Kafka, which by default does not sync',
+    'the same beside Apache Kafka with its default, which does not sync',
+    'cloud-records-1',
+    'perSecond',
+    'kafka-unsynced',
+  ),
+  row(
+    'jobs of one caller, beside BullMQ with its usual sync once a second',
+    'cloud-jobs-lone',
+    'perSecond',
+    'bullmq-everysec',
+  ),
+  row(
+    'on a fast disk: bulk records to one broker, beside Apache Kafka with its default',
     'tools-default',
     'produced',
     'kafka',
   ),
 ];
 
-/** The README's table of what clients notice. It has every fault that is measured. */
-export const brokerFailures: readonly Row[] = [
-  ...Object.entries(faults).map(([name, label]) =>
-    row(`${label}, librdkafka`, `${name}-librdkafka`, 'longestMs', kafka.system),
-  ),
-  row('silent machine, our client', 'silent-client', 'longestMs', kafka.system),
-];
+/** The columns of the README's table of what clients notice. Its rows are all {@link faults}. */
+export const failureColumns = [
+  { heading: 'StreamBus, librdkafka', system: 'streambus', client: 'librdkafka' },
+  { heading: 'Kafka, librdkafka', system: 'kafka', client: 'librdkafka' },
+  { heading: 'StreamBus, own client', system: 'streambus', client: 'client' },
+  { heading: 'NATS, own client', system: 'nats', client: 'client' },
+] as const;
