@@ -55,6 +55,7 @@ export class Endpoint {
   async call<A extends Api>(api: A, request: RequestFor<A>, limits: CallLimits): Promise<ResponseOf<A>> {
     const connection = await this.connection();
     const failures: string[] = [];
+    let lackingCount = 0;
     const rank = (address: string): number => Number(this.#failed.has(address));
     const addresses = connection.bootstrapBrokers.toSorted((one, other) => rank(one) - rank(other));
     for (const [index, address] of addresses.entries()) {
@@ -72,11 +73,13 @@ export class Endpoint {
         result = await this.#send(address, connection, api, request, limits);
       if ('response' in result) return result.response;
       if (!wasClosed(result)) this.#failed.add(address);
-      failures.push(await this.#explain(address, api, result));
+      const lacksApi = await this.#lacksApi(address, api, result);
+      if (lacksApi) lackingCount++;
+      failures.push(lacksApi ? `${address} ${unknownRequest}` : explain(address, result, connection));
     }
     const message = `${this.what}: no StreamBus broker responds: ${failures.join('; ')}; name another with --bootstrap`;
-    const isUnknown = failures.some((failure) => failure.endsWith(unknownRequest));
-    throw new (isUnknown ? UnknownRequestError : CliError)('CLI_FAILED', message);
+    // A broker that did not respond may have the API.
+    throw new (lackingCount === addresses.length ? UnknownRequestError : CliError)('CLI_FAILED', message);
   }
 
   async #send<A extends Api>(
@@ -123,23 +126,25 @@ export class Endpoint {
     throw new CliError('CLI_FAILED', `${this.what}: ${reason}`);
   }
 
-  async #explain(address: string, api: Api, call: FailedCall): Promise<string> {
-    const connection = await this.connection();
-    if (!wasClosed(call)) return describeFailure(address, call.failure, connection.requestTimeout);
-    if (call.failure.cause instanceof KafkaError) return `${address} does not respond like a StreamBus broker`;
-    // A broker closes the connection when it receives an unknown request.
-    const running =
-      api.key < firstOwnKey ? undefined : await openBroker(address, connection).catch(fallbackTo(undefined));
+  /** A broker closes the connection when it receives an unknown request, and still accepts a new one. */
+  async #lacksApi(address: string, api: Api, call: FailedCall): Promise<boolean> {
+    if (api.key < firstOwnKey || !wasClosed(call) || call.failure.cause instanceof KafkaError) return false;
+    const running = await openBroker(address, await this.connection()).catch(fallbackTo(undefined));
     running?.close();
-    return running === undefined
-      ? `${address} closed the connection without a response`
-      : `${address} ${unknownRequest}`;
+    return running !== undefined;
   }
+}
+
+function explain(address: string, call: FailedCall, { requestTimeout }: ClientConnection): string {
+  if (!wasClosed(call)) return describeFailure(address, call.failure, requestTimeout);
+  return call.failure.cause instanceof KafkaError
+    ? `${address} does not respond like a StreamBus broker`
+    : `${address} closed the connection without a response`;
 }
 
 const unknownRequest = 'does not know this request; upgrade it first if it is an earlier version of StreamBus';
 
-/** A broker runs, but lacks one of StreamBus's own APIs. */
+/** The brokers at all addresses run, but lack one of StreamBus's own APIs. */
 export class UnknownRequestError extends CliError {}
 
 function wasClosed(call: FailedCall): call is FailedCall & { readonly failure: ConnectionError } {

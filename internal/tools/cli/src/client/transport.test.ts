@@ -13,6 +13,7 @@ import {
   type ResponseInputOf,
 } from '@streambus/kafka';
 import { expect, it } from 'vitest';
+import { UnknownRequestError } from './endpoint.ts';
 import { createTransport } from './transport.ts';
 
 const tlsHandshake = 0x16;
@@ -67,6 +68,7 @@ async function startOldBroker({ requestTimeout = 60_000, closesOnMirrorRequest =
   const connection = { clientId: 'test', bootstrapBrokers, connectTimeout: 60_000, requestTimeout };
   return {
     requests,
+    connection,
     transport: createTransport(connection, 'cannot do it', { returnsErrorsOf: manageQueue }),
     [Symbol.asyncDispose]: () => new Promise<void>((resolve) => server.close(() => resolve())),
   };
@@ -96,6 +98,18 @@ it('advises an upgrade when a running broker closes the connection at a StreamBu
   await expect(broker.transport.call('any', manageMirrors, mirrorRequest)).rejects.toThrow(
     'does not know this request',
   );
+});
+
+it('concludes that a request is unknown only if every broker has shown it', async () => {
+  await using old = await startOldBroker({ closesOnMirrorRequest: true });
+  await using silent = await startOldBroker({ requestTimeout: 500 });
+  await expect(old.transport.call('any', manageMirrors, mirrorRequest)).rejects.toBeInstanceOf(UnknownRequestError);
+
+  const bootstrapBrokers = [old, silent].flatMap(({ connection }) => connection.bootstrapBrokers);
+  const both = createTransport({ ...silent.connection, bootstrapBrokers }, 'cannot do it');
+  const call = both.call('any', manageMirrors, mirrorRequest);
+  await expect(call).rejects.toThrow('did not respond within 0.5 s');
+  await expect(call).rejects.not.toBeInstanceOf(UnknownRequestError);
 });
 
 it('reports a timeout of a StreamBus request as a timeout', async () => {
