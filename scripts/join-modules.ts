@@ -2,12 +2,13 @@
  * Builds the JavaScript of the library in the working directory: one file for each entry point, and one for what several
  * share. Finding and reading hundreds of small modules takes several times as long as running them.
  */
-import { globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, isAbsolute, join, posix } from 'node:path';
+import { globSync, readFileSync } from 'node:fs';
+import { isAbsolute, posix } from 'node:path';
 import { type Plugin, rolldown } from 'rolldown';
 import type { Manifest } from './bundles.ts';
 import { collectNotices, noticesName } from './third-party-notices.ts';
 import { withoutZodGlobals } from './without-zod-globals.ts';
+import { writeBuild } from './write-build.ts';
 
 /** `long` is optional for protobufjs, and the codec reads 64-bit fields as numbers. */
 const withoutLong: Plugin = {
@@ -56,13 +57,6 @@ const { output } = await bundle.generate({
 });
 
 const chunks = output.filter((each) => each.type === 'chunk');
-const files = new Map(chunks.map(({ fileName, code }) => [join('dist', fileName), code]));
-if (embeddedDependencies.length > 0) files.set(join('dist', noticesName), collectNotices(chunks));
-for (const [path, text] of files) {
-  mkdirSync(dirname(path), { recursive: true });
-  // In one step, so that no program reads half of it.
-  writeFileSync(`${path}.${process.pid}.tmp`, text);
-  renameSync(`${path}.${process.pid}.tmp`, path);
-}
-// The files of earlier builds would be packed too.
-for (const path of globSync('dist/**/*.js')) if (!files.has(path)) rmSync(path, { force: true });
+const files = new Map(chunks.map(({ fileName, code }) => [fileName, code]));
+if (embeddedDependencies.length > 0) files.set(noticesName, collectNotices(chunks));
+writeBuild('dist', files, '**/*.js');

@@ -102,9 +102,11 @@ async function bundle(directory, node = pinnedNode) {
   const sources = packageDirectories().flatMap((one) =>
     ['src', 'scripts'].flatMap((part) => sourcesIn(join(one, part))),
   );
-  const notices = join(repositoryRoot, 'scripts', 'third-party-notices.ts');
+  const shared = ['third-party-notices.ts', 'without-zod-globals.ts', 'write-build.ts'].map((name) =>
+    join(repositoryRoot, 'scripts', name),
+  );
   const copied = ['systemd', 'prometheus'].flatMap((name) => sourcesIn(join(repositoryRoot, 'deploy', name)));
-  const isCurrent = [lockfile, notices, ...copied, ...sources].every((file) => changedMs(file) < bundled);
+  const isCurrent = [lockfile, ...shared, ...copied, ...sources].every((file) => changedMs(file) < bundled);
   if (isCurrent) return undefined;
   process.stderr.write(`Building ${manifestOf(directory).name}.\n`);
   return step(node, [join(directory, 'scripts', 'bundle.ts')]);

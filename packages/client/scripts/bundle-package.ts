@@ -1,10 +1,10 @@
-import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type OutputChunk, type Plugin, rolldown } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
 import { collectNotices, noticesName } from '../../../scripts/third-party-notices.ts';
 import { withoutZodGlobals } from '../../../scripts/without-zod-globals.ts';
+import { writeBuild } from '../../../scripts/write-build.ts';
 import { typesFromSource } from './types-from-source.ts';
 
 /** Packages that the application may install. */
@@ -86,21 +86,11 @@ const withoutExternalRequires: Plugin = {
  */
 export async function bundlePackage(packageUrl: URL, footer = ''): Promise<void> {
   const packageDirectory = fileURLToPath(packageUrl);
-  const bundleDirectory = join(packageDirectory, 'dist', 'bundle');
   const input = { index: join(packageDirectory, 'src/index.ts') };
-  mkdirSync(bundleDirectory, { recursive: true });
   const chunks = [...(await bundleTypes(input)), ...(await bundleCode(input, footer))];
-  for (const { fileName, code } of [{ fileName: noticesName, code: collectNotices(chunks) }, ...chunks]) {
-    // In one step, so that no program reads half of it.
-    const temporary = join(bundleDirectory, `${fileName}.${process.pid}.tmp`);
-    writeFileSync(temporary, code);
-    renameSync(temporary, join(bundleDirectory, fileName));
-  }
-  // The chunks of earlier builds would be packed too.
-  for (const name of readdirSync(bundleDirectory)) {
-    const isStale = name.endsWith('.cjs') && !chunks.some(({ fileName }) => fileName === name);
-    if (isStale) rmSync(join(bundleDirectory, name), { force: true });
-  }
+  const files = chunks.map(({ fileName, code }) => [fileName, code] as const);
+  const notices = [noticesName, collectNotices(chunks)] as const;
+  writeBuild(join(packageDirectory, 'dist', 'bundle'), new Map([notices, ...files]), '*.cjs');
 }
 
 async function bundleCode(input: Record<string, string>, footer: string): Promise<readonly OutputChunk[]> {
