@@ -14,7 +14,8 @@ export interface RetryAfterOptions {
   readonly cause?: unknown;
   /**
    * For a job: during the delay, no other job of its key, or of its partition of the queue, is handed out. Jobs that
-   * workers already have still run. Promoting, cancelling or replacing the job ends the hold. Default: none.
+   * workers already have still run. Promoting or cancelling the job ends the hold. Replacing it ends a hold of the key.
+   * A hold of the queue passes to the replacement, unless that is due later. Default: none.
    */
   readonly hold?: 'key' | 'queue' | undefined;
 }
