@@ -13,7 +13,7 @@ export async function measure({ recorder }: PartContext): Promise<void> {
       const { cpuSeconds, otherKeys } = await measureLimitedKeys(plan);
       return { cpuSeconds, p50Ms: otherKeys.p50Ms, p99Ms: otherKeys.p99Ms };
     });
-    // Live memory hardly varies.
+    // Live memory varies by only a few MiB.
     await recorder.compare(`key-memory-${keys}-${backlog}`, 1, alone, async () => {
       const [liveMiB] = await measureLimitedMemory(plan);
       return { liveMiB };
