@@ -55,8 +55,9 @@ const missingSyncs = {
   // The broker's bundle has its own copy of the runtime.
   "store's log": {
     package: '@streambus/runtime',
-    right: 'fs.constants.O_DSYNC',
-    wrong: '0',
+    // The build may rename `fs`.
+    right: '.constants.O_DSYNC',
+    wrong: '.constants.O_DSYNC * 0',
     problem: /^rows: |^store: .*RAFT_NODE_STORAGE_DAMAGED/,
   },
 } satisfies Record<string, PackedBug & { problem: RegExp }>;
