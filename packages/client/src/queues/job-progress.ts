@@ -84,6 +84,8 @@ export class ProgressAttempt extends DeliveryAttempt implements JobAttempt {
   /** Refuses further progress. @returns a promise, which never rejects, while earlier values are still being written */
   end(): Promise<void> | undefined {
     this.#hasEnded = true;
+    // Sets keep a deleted delivery until a full garbage collection (see `Slots`). It must not keep the job too.
+    this.#delivery.observer = undefined;
     return this.#writing;
   }
 
