@@ -14,8 +14,8 @@ const keys = Array.from({ length: 1000 }, (_, n) => String(n).padStart(4, '0'));
 const expected = keys.map((_, n) => (n % 10 === 0 ? undefined : { n, revision: 2, text: 'ü😀' }));
 const readRows = (store: Store) => store.read((view) => keys.map((key) => view.get(rows, key)));
 
-/** 0.4.0 deleted the rows by index lookups on all nodes at once, so its log also has entries that the leader rejected. */
-const versions = ['0.3.0', '0.4.0'];
+/** The sample of 0.4.0 deleted the rows by index lookups on all nodes at once, so its log also has entries that the leader rejected. */
+const versions = ['0.3.0', '0.4.0', '0.5.0'];
 
 /** The archive has the directories of three nodes after `kill -9`, and an export. */
 async function unpack(version: string): Promise<string> {

@@ -7,6 +7,7 @@ import {
   expectVersion7,
   expectVersion10,
   expectVersion12,
+  expectVersion13,
   openSample,
   restoreSample,
   valuesOf,
@@ -43,6 +44,7 @@ it.for(withQueue)('the backup of %s restores whole', async (version) => {
 const withJobFeatures = [
   ['version-10', expectVersion10],
   ['version-12', expectVersion12],
+  ['version-13', expectVersion13],
 ] as const;
 
 it.for(withJobFeatures)('%s opens whole, with the job features of its level', async ([version, expectContents]) => {

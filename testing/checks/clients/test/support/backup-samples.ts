@@ -7,7 +7,7 @@ import { readContents } from '../../src/data-directories/contents.ts';
 import { tar } from '../../src/data-directories/samples.ts';
 import { type StoredBrokers, startStoredBrokers, streambus } from './stored-brokers.ts';
 
-type Version = 'version-7' | 'version-8' | 'version-9' | 'version-10' | 'version-11' | 'version-12';
+type Version = `version-${7 | 8 | 9 | 10 | 11 | 12 | 13}`;
 
 const range = (length: number, first = 0): number[] => Array.from({ length }, (_, index) => first + index);
 
@@ -18,7 +18,7 @@ export const tiered = range(4000, 1).map((number) => `${number}`.padStart(1000, 
 export const keepEverything = ['offsets.retention.minutes=100000000', 'log.retention.ms=-1'];
 
 /** Brokers start on the day of the newest sample, so that its delayed jobs and schedules never fall due. */
-const shiftMs = Date.parse('2027-01-02T10:00:00Z') - Date.now();
+const shiftMs = Date.parse('2027-01-05T19:00:00Z') - Date.now();
 const clock = { ...nodeClock, wallTimeMs: () => Date.now() + shiftMs };
 
 /** @returns the location of the sample's backup */
@@ -178,4 +178,23 @@ export async function expectVersion12(cluster: Cluster): Promise<void> {
   ]);
   await expect(cluster.admin.deleteTopic('ledger')).rejects.toThrow('streambus.deletion.protection');
   expect(await valuesOf(cluster, 'ledger')).toEqual(['first', 'second']);
+}
+
+/** Checks `version-13`: a rate limit for each key, the dropped step of a cancelled job, and a compacted topic. */
+export async function expectVersion13(cluster: Cluster): Promise<void> {
+  const calls = cluster.queue('calls');
+  const ids = ['started', 'limited', 'step', 'free'];
+  expect(await Promise.all(ids.map((id) => calls.get(id, {})))).toMatchObject([
+    { state: 'completed', key: 'acme', result: 2 },
+    { state: 'waiting', key: 'acme' },
+    { state: 'failed', data: { n: 3 }, cancelledAt: expect.any(Date) },
+    { state: 'waiting', key: 'globex' },
+  ]);
+  expect(await calls.status()).toMatchObject({ keyRateLimit: { max: 1, perMs: 86_400_000 }, limitedKeys: ['acme'] });
+  // `limited` would start before `free` if the start of its key's first job were lost.
+  const started: string[] = [];
+  const worker = calls.work(({ id }) => void started.push(id));
+  await expect.poll(() => started).toEqual(['free']);
+  await worker.close();
+  expect((await valuesOf(cluster, 'last')).slice(-2)).toEqual(['2 of a', '2 of b']);
 }
