@@ -41,6 +41,7 @@ function messageToWire(message: Message): wire.Message.$Properties {
   };
 }
 
+/** protobufjs reads an absent number as 0. `Object.hasOwn` tells whether an older node has omitted a new field. */
 function messageFromWire(message: wire.Message.$Properties): Message {
   const { snapshot, entries, responses } = message;
   return {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as current from '@streambus/raft-node';
-import { checkoutRelease, freePort, makeTemporaryDirectory } from '@streambus-testing/harness';
+import { checkoutRelease, freePort, lastRelease, makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it, vi } from 'vitest';
 
 interface User {
@@ -22,7 +22,7 @@ const indexed = current.defineTable<User>({
   expiresAt: (user) => user.untilMs,
 });
 
-/** Inserts a user unless the email is taken. A node of 0.3.0 has no index, and scans. @returns whether it did */
+/** Inserts a user unless the email is taken. An old node scans, since 0.3.0 has no index. @returns whether it did */
 function signUp({ store, users }: Member, key: string, email: string): Promise<boolean> {
   return store.transact((tx) => {
     const isTaken =
@@ -34,11 +34,14 @@ function signUp({ store, users }: Member, key: string, email: string): Promise<b
   });
 }
 
-it.each([
-  { from: 'the log', snapshotAfterEntries: 20_000 },
-  { from: 'snapshots', snapshotAfterEntries: 20 },
-])('a store keeps values unique beside 0.3.0, and is rolled back from $from', async ({ snapshotAfterEntries }) => {
-  const entry = join(await checkoutRelease('ca780700'), 'packages/raft-node/src/index.ts');
+const cases = (['ca780700', lastRelease] as const).flatMap((release) => [
+  { release, from: 'the log', snapshotAfterEntries: 20_000 },
+  { release, from: 'snapshots', snapshotAfterEntries: 20 },
+]);
+
+it.each(cases)('a store keeps values unique beside $release, and is rolled back from $from', async (scenario) => {
+  const { release, snapshotAfterEntries } = scenario;
+  const entry = join(await checkoutRelease(release), 'packages/raft-node/src/index.ts');
   const old: Pick<typeof current, 'startStore' | 'defineTable'> = await import(pathToFileURL(entry).href);
   await using directory = await makeTemporaryDirectory();
   await using stores = new AsyncDisposableStack();
