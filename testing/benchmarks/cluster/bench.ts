@@ -14,7 +14,7 @@ import { compileWithLibrdkafka } from '../src/compile-librdkafka.ts';
 import { createCloudDisk } from '../src/disks/cloud-disk.ts';
 import { printMachine } from '../src/machine.ts';
 import { readNumber, readParts } from '../src/options.ts';
-import { stopSignals } from '../src/stop-signals.ts';
+import { disposeWhenStopped } from '../src/stop-signals.ts';
 import { formatNumber } from '../src/table.ts';
 
 /** Three brokers with three replicas under librdkafka, beside other clusters in the same run. */
@@ -50,8 +50,7 @@ const plan = {
 const program = await compileWithLibrdkafka('librdkafka-bench');
 if (typeof program === 'string') throw new Error(program);
 await using stack = new AsyncDisposableStack();
-// Brokers and disks must not outlive an interrupted run.
-for (const signal of stopSignals) process.once(signal, () => void stack.disposeAsync().finally(() => process.exit(1)));
+disposeWhenStopped(stack);
 stack.use(program);
 const dataDirectory = await createDataDirectory();
 const contenders = [values.bootstrap === undefined ? await startOurs() : given('given', values.bootstrap, values.pids)];

@@ -4,7 +4,7 @@ import { compileWithLibrdkafka } from '../src/compile-librdkafka.ts';
 import { printMachine } from '../src/machine.ts';
 import { readInteger, readNumber, readParts } from '../src/options.ts';
 import { median } from '../src/statistics.ts';
-import { stopSignals } from '../src/stop-signals.ts';
+import { disposeWhenStopped } from '../src/stop-signals.ts';
 import { systems, type TlsCluster } from '../src/sustained/cluster.ts';
 import {
   type DisruptedRound,
@@ -37,8 +37,7 @@ const fixedLimits = warmUpSeconds && { minSeconds: warmUpSeconds, maxSeconds: wa
 const compiled = await compileWithLibrdkafka('librdkafka-bench');
 if (typeof compiled === 'string') throw new Error(compiled);
 await using stack = new AsyncDisposableStack();
-// Brokers must not outlive an interrupted run.
-for (const signal of stopSignals) process.once(signal, () => void stack.disposeAsync().finally(() => process.exit(1)));
+disposeWhenStopped(stack);
 const program = stack.use(compiled).path;
 printMachine();
 

@@ -13,6 +13,7 @@ import pg from 'pg';
 import { printMachine } from '../src/machine.ts';
 import { readNumber, readParts } from '../src/options.ts';
 import { median } from '../src/statistics.ts';
+import { disposeWhenStopped } from '../src/stop-signals.ts';
 import { printTable } from '../src/table.ts';
 
 /** The outbox: how fast one relay with default options drains a backlog from PostgreSQL into one broker. */
@@ -32,6 +33,7 @@ const keys = readNumber('keys', values.keys);
 const rounds = readNumber('rounds', values.rounds);
 
 await using stack = new AsyncDisposableStack();
+disposeWhenStopped(stack);
 const directory = stack.use(await makeTemporaryDirectory()).path;
 const broker = stack.use(await startBrokerProcess({ dataDir: `${directory}/streambus` }));
 const postgres = stack.use(await startPostgres({}));

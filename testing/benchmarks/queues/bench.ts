@@ -25,6 +25,7 @@ import { startPgBoss } from '../src/queues/pg-boss.ts';
 import { openShareGroup, partitions } from '../src/queues/share-group.ts';
 import { type Baseline, startStreamBus } from '../src/queues/streambus.ts';
 import { median, medianRatio } from '../src/statistics.ts';
+import { disposeWhenStopped } from '../src/stop-signals.ts';
 import { printTable } from '../src/table.ts';
 
 /** Job queues: throughput, latency, large backlogs, fairness between keys, and share groups as work queues. */
@@ -87,6 +88,7 @@ const plan: Plan = {
 };
 
 await using stack = new AsyncDisposableStack();
+disposeWhenStopped(stack);
 const directory = stack.use(await makeTemporaryDirectory()).path;
 const contenders: Contender[] = [];
 const streamBus = products.includes('streambus') ? stack.use(await startStreamBus(directory)) : undefined;
