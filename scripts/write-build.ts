@@ -12,13 +12,18 @@ export function writeBuild(directory: string, files: ReadonlyMap<string, string>
   for (const [name, text] of files) {
     const path = join(directory, name);
     mkdirSync(dirname(path), { recursive: true });
-    // In one step, so that no program reads half of it.
-    writeFileSync(`${path}.${process.pid}.tmp`, text);
-    renameSync(`${path}.${process.pid}.tmp`, path);
+    replaceFile(path, text);
     written.add(path);
   }
   for (const name of globSync(replaced, { cwd: directory })) {
     const path = join(directory, name);
     if (!written.has(path)) rmSync(path, { force: true });
   }
+}
+
+/** Writes a file in one step, so that no program reads half of it. */
+export function replaceFile(path: string, text: string): void {
+  const temporary = `${path}.${process.pid}.tmp`;
+  writeFileSync(temporary, text);
+  renameSync(temporary, path);
 }

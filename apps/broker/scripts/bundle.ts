@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { basename, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
@@ -16,6 +16,7 @@ import { dts } from 'rolldown-plugin-dts';
 import { build } from 'vite';
 import { typesFromSource } from '../../../packages/client/scripts/types-from-source.ts';
 import { type BundledChunk, collectNotices, noticesName } from '../../../scripts/third-party-notices.ts';
+import { replaceFile } from '../../../scripts/write-build.ts';
 import { removeSpaces } from './remove-spaces.ts';
 import { groupStartModules } from './start-chunks.ts';
 
@@ -225,11 +226,8 @@ function refuseUnresolved(level: LogLevel, log: RolldownLog, next: LogOrStringHa
   next(level, log);
 }
 
-/** In one step, so that no reader sees half of it. */
 function replace(name: string, content: string): void {
-  const temporary = join(bundleDirectory, `${name}.${process.pid}.tmp`);
-  writeFileSync(temporary, content);
-  renameSync(temporary, join(bundleDirectory, name));
+  replaceFile(join(bundleDirectory, name), content);
 }
 
 function removeLeftovers(current: ReadonlySet<string>): void {
