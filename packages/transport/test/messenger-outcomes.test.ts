@@ -226,9 +226,9 @@ describe('a call', () => {
     ]);
   });
 
-  const failToConnect = (node: ScriptedMessenger): void => {
+  const failToConnect = (node: ScriptedMessenger, failure: 'tls' | 'refused' = 'tls'): void => {
     node.setResult('peer-down');
-    node.events.onConnectFailed?.(2, { failure: 'tls', detail: 'why', address: { host: 'localhost', port: 1 } });
+    node.events.onConnectFailed?.(2, { failure, detail: 'why', address: { host: 'localhost', port: 1 } });
   };
 
   it.each<[string, (node: ScriptedMessenger) => unknown]>([
@@ -236,6 +236,10 @@ describe('a call', () => {
     ['earlier requests have reached maxOpenRequests or maxOpenBytes', (node) => node.request('earlier')],
     ["the channel's queue is full", (node) => node.setResult('queue-full')],
     ['the peer is not connected (tls: why)', failToConnect],
+    [
+      'the peer is not connected (tls: why; refused: why)',
+      (node) => [failToConnect(node), failToConnect(node, 'refused')],
+    ],
     ['the peer is not connected', (node) => [failToConnect(node), node.connect(), node.disconnect()]],
   ])('that times out explains that %s', async (reason, prepare) => {
     const node = createScriptedMessenger({ maxOpenRequests: 1 });

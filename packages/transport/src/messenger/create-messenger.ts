@@ -100,7 +100,7 @@ class TransportMessenger implements Messenger {
       onRoom: (id, channel) => this.#peers.get(id)?.onRoom(channel),
       onPeerDown: (id) => this.#peers.get(id)?.onDisconnected(),
       onConnectFailed: (id, { failure, detail }) => {
-        this.#knownPeer(id).connectFailure = `${failure}: ${detail}`;
+        this.#knownPeer(id).connectFailures.set(failure, detail);
       },
       onPeerRemoved: (id) => this.#remove(id),
       onStop: () => this.stop(),

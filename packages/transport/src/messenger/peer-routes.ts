@@ -1,6 +1,7 @@
 import type { Logger } from '@streambus/runtime';
 import type { AnyChannel } from '../api/channel.ts';
 import type { NodeId } from '../api/options.ts';
+import type { ConnectFailure } from '../api/reasons.ts';
 import type { SendResult } from '../api/transport.ts';
 import type { Deadlines } from './deadlines.ts';
 import type { AnyRequest } from './define-request.ts';
@@ -35,8 +36,8 @@ export function subjectOf(kind: 'request' | 'message', channel: AnyChannel, to: 
 
 /** The state of a messenger for one node. Each route is created at its first use. */
 export class PeerRoutes {
-  /** Why the latest attempt to connect failed. */
-  connectFailure: string | undefined;
+  /** The details of each reason why attempts have failed. Each is reported only once, so the latest is unknown. */
+  readonly connectFailures: Map<ConnectFailure, string> = new Map();
   /** Whether the transport has shown that it has this node, and so will report its removal. */
   isKnown = false;
   readonly #id: NodeId;
@@ -77,7 +78,7 @@ export class PeerRoutes {
   }
 
   onConnected(): void {
-    this.connectFailure = undefined;
+    this.connectFailures.clear();
     for (const queue of this.#queues.values()) queue.flush();
   }
 
@@ -116,7 +117,8 @@ export class PeerRoutes {
         return lastResult;
       },
       describeWait: () => {
-        if (this.connectFailure !== undefined) return `the peer is not connected (${this.connectFailure})`;
+        const failures = Array.from(this.connectFailures, ([failure, detail]) => `${failure}: ${detail}`);
+        if (failures.length > 0) return `the peer is not connected (${failures.join('; ')})`;
         return lastResult === 'queue-full' ? "the channel's queue is full" : 'the peer is not connected';
       },
     };
