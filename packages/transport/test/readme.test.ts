@@ -27,6 +27,12 @@ if (isFull())
     );
   });
 
+it('its example under “Test without sockets” gets a response, and then a timeout', async () => {
+  using log = vi.spyOn(console, 'log').mockReturnValue();
+  await runReadmeExample(import.meta.url, undefined, 'Test without sockets');
+  expect(log.mock.calls).toEqual([[120], ['MESSENGER_TIMEOUT']]);
+});
+
 if (isFull())
   it('its example under “Test your own transport” runs', async () => {
     using log = vi.spyOn(console, 'log').mockReturnValue();
