@@ -116,8 +116,7 @@ export class NodeClocks implements ClockListener {
   /** A known time stays, because each relay adds its delay. */
   #onRelayed(id: number, timeMs: number, stamps: readonly Stamp[]): void {
     const known = id === this.#self ? this.#own() : (this.#known.get(id) ?? this.#note(id, timeMs));
-    // Otherwise the stamps are from before that clock was set.
-    if (Math.abs(timeMs - this.#clock.monotonicMs() - known.offsetMs) <= toleratedSkewMs) addStamps(known, stamps);
+    addStamps(known, stamps);
   }
 
   onTick(): void {
@@ -149,12 +148,10 @@ export class NodeClocks implements ClockListener {
     return this.#note(this.#self, this.#clock.wallTimeMs());
   }
 
-  /** The stamps of a clock end when it is set, because they say nothing about its new time. */
+  /** The stamps of a clock outlast a step, because it may still be behind. Those of a correct clock hold no row. */
   #note(id: number, timeMs: number): KnownClock {
     const offsetMs = timeMs - this.#clock.monotonicMs();
-    const before = this.#known.get(id);
-    const isSame = before !== undefined && Math.abs(offsetMs - before.offsetMs) <= toleratedSkewMs;
-    const known = { offsetMs, stamps: isSame ? before.stamps : new Map<string, readonly TimeRange[]>() };
+    const known = { offsetMs, stamps: this.#known.get(id)?.stamps ?? new Map<string, readonly TimeRange[]>() };
     this.#known.set(id, known);
     return known;
   }

@@ -115,6 +115,20 @@ it('keeps the rows of a dead node with a slow clock through restarts of the othe
   expect(cluster.stores.leader.status()).not.toHaveProperty('wrongClocks');
 });
 
+it.each([
+  { stepMs: -8000, restarts: false },
+  { stepMs: -100_000, restarts: true },
+  { stepMs: 10_000, restarts: false },
+])('keeps the rows of a slow clock that jumps by $stepMs ms, and is still behind', async ({ stepMs, restarts }) => {
+  await using cluster = await startStores({ follower: -dayMs });
+  const dueMs = cluster.clock.monotonicMs() + lifetimeMs - stepMs;
+  await cluster.write('follower');
+  cluster.aheadMs.follower = -dayMs + stepMs;
+  if (restarts) await cluster.restartStore('follower');
+  expect(await cluster.keysAfter(dueMs - cluster.clock.monotonicMs() - 500)).toEqual(['follower']);
+  expect(await cluster.keysAfter(1000)).toEqual([]);
+});
+
 it('does not take back the relayed stamps of a clock that was corrected during a restart', async () => {
   await using cluster = await startStores({ follower: -dayMs });
   await cluster.write('follower');
