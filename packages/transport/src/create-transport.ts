@@ -407,6 +407,7 @@ class SocketTransport extends BaseTransport<RemotePeer> implements BuiltInTransp
       idleTimeoutMs,
       channelNames: listedNames(channels),
       canPause: true,
+      takesUnlisted: true,
       ...(own !== undefined && { address: own.address }),
     };
   }

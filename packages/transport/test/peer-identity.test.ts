@@ -170,7 +170,7 @@ it('the hello of a node has its options, its present address, and the time of it
   const options = { features: 6, maxMessageBytes: 777, idleTimeoutMs: 8888 };
   const node = await startScriptedNode({ ...options, peers: [peerOf(1)] });
   const own = { ...options, incarnation: node.clock.wallTimeMs(), instance: createSeededRandom(1).bytes(8) };
-  const hello = helloOf(5, 1, { ...own, instance: Uint8Array.from(own.instance), canPause: true });
+  const hello = helloOf(5, 1, { ...own, instance: Uint8Array.from(own.instance), canPause: true, takesUnlisted: true });
   expect((await node.greet(1)).handshake).toEqual({ type: 'hello', hello });
   await node.clock.advance(10);
   node.transport.setPeers([peerOf(1), { id: 5, ...announcing }]);

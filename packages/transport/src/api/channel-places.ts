@@ -22,7 +22,7 @@ interface NamedChannel {
 export interface ChannelPlace {
   /** The channel number in frames, which is its index in the hello. */
   readonly number: number;
-  /** The channel name that the peer's hello must list. */
+  /** The name at that index: the channel's own, or that of its carrier. */
   readonly listedName: string;
   /** For a channel that is not listed: its name, which precedes each message. */
   readonly prefix?: Uint8Array;
@@ -48,6 +48,16 @@ export function listedNames(channels: readonly NamedChannel[]): readonly string[
 /** Whether the channel is a carrier of unlisted channels. `ownChannels` is the number of channels of this node. */
 export function isCarrier(name: string, ownChannels: number): boolean {
   return ownChannels > maxListedChannels && carrierNames.includes(name);
+}
+
+/** Whether a hello omits channels of its node. */
+export function hasCarriers(listed: readonly string[]): boolean {
+  return listed.length === maxListedChannels && carrierNames.every((name) => listed.includes(name));
+}
+
+/** Whether a name in a peer's hello is a carrier. A node with few channels may have a channel of that name. */
+export function isPeersCarrier(name: string, listed: readonly string[]): boolean {
+  return carrierNames.includes(name) && hasCarriers(listed);
 }
 
 function prefixOf(name: string): Uint8Array {

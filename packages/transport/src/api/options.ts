@@ -58,8 +58,8 @@ export interface TransportOptions {
   readonly peers?: readonly Peer[];
   /**
    * 1 to 16,384 channels with unique names. With more than 64, those from the 62nd on are multiplexed over one wire
-   * channel per priority, and reach only peers that also have more than 64. Their names and one further byte count
-   * towards the peer's `maxMessageBytes`.
+   * channel per priority. Their names and one further byte count towards the peer's `maxMessageBytes`. Peers cannot tell
+   * which channels such a node lacks, so a request of one times out.
    */
   readonly channels: readonly AnyChannel[];
   /** Enables mutual TLS with every peer. */

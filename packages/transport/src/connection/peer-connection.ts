@@ -1,5 +1,5 @@
 import { assert, type Clock, type NetworkError, returnMemory, type Timer } from '@streambus/runtime';
-import { isCarrier } from '../api/channel-places.ts';
+import { isPeersCarrier, maxListedChannels } from '../api/channel-places.ts';
 import type { NodeId } from '../api/options.ts';
 import { type PeerDownReason, peerDownReasons } from '../api/reasons.ts';
 import type { RoundTripWatcher } from '../api/transport.ts';
@@ -102,12 +102,13 @@ export class PeerConnection implements FrameSink {
     this.establishedMs = clock.monotonicMs();
     const { channelNames, idleTimeoutMs } = options.hello;
     this.#receivers = new Map(receivers.map((receiver) => [receiver.channel.name, receiver]));
-    this.#receiverOf = channelNames.map((name) => {
-      return isCarrier(name, receivers.length) ? 'carrier' : this.#receivers.get(name);
-    });
+    this.#receiverOf = channelNames.map(
+      (name) => this.#receivers.get(name) ?? (isPeersCarrier(name, channelNames) ? 'carrier' : undefined),
+    );
     this.#reader = new FrameReader(this, {
       channelCount: channelNames.length,
-      isReceived: (channel) => this.#receiverOf[channel] !== undefined,
+      // The peer cannot know which channels this node lacks if its hello omits some.
+      isReceived: (channel) => this.#receiverOf[channel] !== undefined || receivers.length > maxListedChannels,
       reusesMemory: (channel) => {
         const receiver = this.#receiverOf[channel];
         return receiver !== 'carrier' && receiver?.channel.reusesMemory === true;

@@ -31,7 +31,7 @@ export class ChannelSender {
   readonly timeInQueueMs: Histogram = createHistogram(durationBoundsMs);
   sentMessages = 0;
   sentBytes = 0;
-  /** Whether the connected peer has this channel. */
+  /** Whether the connected peer has this channel, or may have it among those that it does not list. */
   known = true;
   /** Whether the connected peer has asked for no further messages. */
   paused = false;

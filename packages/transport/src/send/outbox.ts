@@ -1,6 +1,6 @@
 import { assert } from '@streambus/runtime';
 import type { AnyChannel, ChannelPriority } from '../api/channel.ts';
-import { type ChannelPlace, placeChannels } from '../api/channel-places.ts';
+import { type ChannelPlace, hasCarriers, placeChannels } from '../api/channel-places.ts';
 import type { SendDropCause } from '../api/reasons.ts';
 import { maxChunkBytes } from '../wire/frame.ts';
 import { type ChannelLoad, ChannelSender } from './channel-sender.ts';
@@ -16,6 +16,8 @@ const maxCreditBytes = normalShare * maxChunkBytes;
 export interface OutboxPeer {
   readonly maxMessageBytes: number;
   readonly channelNames: readonly string[];
+  /** As in a hello. */
+  readonly takesUnlisted?: true;
 }
 
 /** The queues for one peer, by priority. They outlive connections. */
@@ -64,9 +66,12 @@ export class Outbox {
     this.#peerMaxMessageBytes = peer.maxMessageBytes;
     let dropped: SendDropCause | undefined;
     const names = new Set(peer.channelNames);
+    const mayHaveAll = hasCarriers(peer.channelNames);
     for (const sender of this.senders) {
       assert(!sender.hasPartlySentMessage && !sender.paused, 'a connection inherits no state of the previous one');
-      sender.known = names.has(sender.place.listedName);
+      sender.known = peer.takesUnlisted
+        ? mayHaveAll || names.has(sender.channel.name)
+        : names.has(sender.place.listedName);
       if (!sender.known && sender.dropAll('no-such-channel') > 0) dropped ??= 'no-such-channel';
       if (sender.dropTooLarge(this.maxMessageBytes) > 0) dropped ??= 'too-large';
     }

@@ -26,6 +26,11 @@ export interface Hello {
   readonly channelNames: readonly string[];
   /** Whether the sender understands the frames `pause` and `resume`. Version 0.1.0 does not. */
   readonly canPause?: true;
+  /**
+   * Whether the sender reads carriers although it has none, and ignores a channel that it lacks if it has some. Up to
+   * 0.4.0, both end the connection.
+   */
+  readonly takesUnlisted?: true;
   /** Where peers reach the sender, if it is in its own list of peers. */
   readonly address?: SocketAddress;
 }
@@ -73,6 +78,7 @@ const maxChannels = 64;
 /** Bits of the capabilities, an optional byte after the channels of a hello. */
 const pauseCapability = 1;
 const addressCapability = 2;
+const unlistedCapability = 4;
 
 export function encodeHello(hello: Hello): Uint8Array {
   const body = new FieldWriter()
@@ -88,7 +94,10 @@ export function encodeHello(hello: Hello): Uint8Array {
     .uint32(hello.idleTimeoutMs)
     .byte(hello.channelNames.length);
   for (const name of hello.channelNames) body.text(name);
-  const capabilities = (hello.canPause ? pauseCapability : 0) | (hello.address === undefined ? 0 : addressCapability);
+  const capabilities =
+    (hello.canPause ? pauseCapability : 0) |
+    (hello.address === undefined ? 0 : addressCapability) |
+    (hello.takesUnlisted ? unlistedCapability : 0);
   if (capabilities !== 0) body.byte(capabilities);
   if (hello.address !== undefined) body.text(clip(hello.address.host, maxHostBytes)).uint32(hello.address.port);
   return withHeader(types.hello, body.bytes());
@@ -196,6 +205,7 @@ function decodeHello(body: FieldReader): Hello {
   return {
     ...hello,
     ...((capabilities & pauseCapability) !== 0 && { canPause: true }),
+    ...((capabilities & unlistedCapability) !== 0 && { takesUnlisted: true }),
     ...((capabilities & addressCapability) !== 0 && { address: { host: body.text('the host'), port: body.uint32() } }),
   };
 }
