@@ -70,3 +70,49 @@ it('warns of a misspelled optional field, and refuses the string "false" for rep
   const replace = 'false' as never;
   await expect(store.configureTopic({ name: 'orders', changes, replace })).rejects.toThrow('replace of configureTopic');
 });
+
+it('takes a number or a boolean for its text', async () => {
+  const store = await createStore();
+  await store.createTopic({ ...topic, configs: { [key]: 5 as never } });
+  await store.configureTopic({
+    name: 'orders',
+    changes: [{ operation: 'set', key, value: 7 as never }],
+    expected: { [key]: 5 as never },
+  });
+  await store.configureBroker({ changes: [{ operation: 'set', key: 'balance.enable', value: true as never }] });
+  expect(store.state.topics.get('orders')?.configs.get(key)).toBe('7');
+  expect(store.state.clusterConfigs.get('balance.enable')).toBe('true');
+});
+
+it('applies a misspelled condition, and warns of it', async () => {
+  const warn = vi.fn();
+  const store = await createStore({ ...silentLogger, warn });
+  await store.createTopic(topic);
+  const staleId = topic.topicId.replace('6f', '00');
+  await expect(store.deleteTopic({ name: 'orders', topicID: staleId } as never)).rejects.toMatchObject({
+    code: 'UNKNOWN_TOPIC_ID',
+  });
+  await expect(
+    store.configureTopic({ name: 'orders', changes, expect: { [key]: '5' } } as never),
+  ).rejects.toMatchObject({
+    code: 'STALE_CONFIG',
+  });
+  await store.deleteTopic({ name: 'orders', id: 17 } as never);
+  expect(warn.mock.calls.map(([, message]) => message)).toEqual([
+    'deleteTopic has no option topicID, and takes it for topicId',
+    'configureTopic has no option expect, and takes it for expected',
+    'deleteTopic has no option id, and ignores it; did you mean topicId?',
+  ]);
+});
+
+it('validates the settings of a topic that is deleted and created again', async () => {
+  const store = await createStore();
+  await store.createTopic(topic);
+  const remove = { kind: 'deleteTopic', name: 'orders' } as const;
+  const create = { ...topic, kind: 'createTopic', configs: { [key]: '365d' } } as const;
+  const batch = await store.submit({ kind: 'batch', commands: [remove, create] });
+  expect(batch).toMatchObject({ refusal: { code: 'INVALID_CONFIG', commandIndex: 1 } });
+  const overlapping = await Promise.all([store.submit(remove), store.submit(create)]);
+  expect(overlapping).toMatchObject([{ status: 'applied' }, { refusal: { code: 'TOPIC_EXISTS' } }]);
+  expect(store.state.topics.size).toBe(0);
+});

@@ -23,9 +23,11 @@ import { applyCommand } from './apply-command.ts';
  */
 export function refusedSettings(state: MetadataState, command: MetadataCommand): Refusal | undefined {
   if (command.kind !== 'batch') return refusalOf(state, command);
+  const deleted = new Set<string>();
   for (const [commandIndex, one] of command.commands.entries()) {
-    const refusal = refusalOf(state, one);
+    const refusal = refusalOf(state, one, deleted);
     if (refusal !== undefined) return { ...refusal, commandIndex };
+    if (one.kind === 'deleteTopic') deleted.add(one.name);
   }
   return undefined;
 }
@@ -52,12 +54,16 @@ export function requireTopicSettings(state: MetadataState, settings: Readonly<Re
   whileUpgrading(() => requireKeyRateLimitLevel(metadataLevel(state), configs));
 }
 
-function refusalOf(state: MetadataState, command: SingleCommand): Refusal | undefined {
+/** @param deleted - the topics that earlier commands of the batch delete */
+function refusalOf(state: MetadataState, command: SingleCommand, deleted?: ReadonlySet<string>): Refusal | undefined {
   try {
     checkSettings(state, command);
     return undefined;
   } catch (thrown) {
     if (!(thrown instanceof MetadataError) || !isRefusalCode(thrown.code)) throw thrown;
+    // An existing name is reported first. The command is not proposed, since another one may delete that topic meanwhile.
+    if (command.kind === 'createTopic' && state.topics.has(command.name) && !deleted?.has(command.name))
+      return { code: 'TOPIC_EXISTS', message: `topic ${command.name} exists` };
     return { code: thrown.code, message: thrown.message };
   }
 }
@@ -66,8 +72,8 @@ function checkSettings(state: MetadataState, command: SingleCommand): void {
   const level = metadataLevel(state);
   switch (command.kind) {
     case 'createTopic': {
-      // Other errors of the command are reported first.
-      if (topicNameProblem(command.name) !== undefined || state.topics.has(command.name)) return;
+      // The state machine reports an invalid name.
+      if (topicNameProblem(command.name) !== undefined) return;
       const { [provisionalKey]: _mark, ...settings } = command.configs ?? {};
       requireTopicSettings(state, settings);
       return;

@@ -20,7 +20,7 @@ import type { MetadataState, MetadataVersion } from '../state/state.ts';
 import { refusedSettings } from '../state-machine/settings-check.ts';
 import type { DeltaListener, MetadataStateMachine } from '../state-machine/state-machine.ts';
 import { CallLimit } from './call-deadline.ts';
-import { checkOptionalFields } from './check-command.ts';
+import { checkOptionalFields, withMeantLimits } from './check-command.ts';
 import { Breaker } from './circuit-breaker.ts';
 import { CommandCall } from './command-call.ts';
 import type { LeaderStatus, Proposer } from './proposer.ts';
@@ -285,7 +285,7 @@ class Store implements MetadataStore {
   }
 
   async #propose(given: MetadataCommand, options: CallOptions): Promise<CommandAnswer> {
-    const command = withPlainSettings(given);
+    const command = withPlainSettings(withMeantLimits(given, this.#dependencies.logger));
     checkOptionalFields(command, this.#dependencies.logger);
     const refusal = refusedSettings(this.state, command);
     if (refusal !== undefined) return { status: 'refused', version: this.state.version, refusal };
