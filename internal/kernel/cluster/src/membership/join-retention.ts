@@ -2,7 +2,7 @@
  * Each broker applies its own retention settings, and followers adopt their leader's log start. So a new broker that
  * keeps less deletes records on all replicas as soon as it leads, and the balancer makes it lead without any command.
  */
-import { type BrokerConfig, factsOfKey, propertyOf } from '@streambus/settings';
+import { type BrokerConfig, factsOfKey, isGiven, propertyOf } from '@streambus/settings';
 
 export const retentionKeys = [
   'log.retention.ms',
@@ -22,6 +22,12 @@ export interface RetainingBroker {
   readonly retention: Retention;
 }
 
+/** The value of `offsets.retention.minutes` if it is not given, which differs from giving its default. */
+export const unset = 'unset';
+
 export function retentionOf(config: BrokerConfig): Retention {
-  return retentionKeys.map((key) => ({ key, value: factsOfKey(key).format(config[propertyOf(key)]) }));
+  return retentionKeys.map((key) => {
+    const isUnset = key === 'offsets.retention.minutes' && !isGiven(config, key);
+    return { key, value: isUnset ? unset : factsOfKey(key).format(config[propertyOf(key)]) };
+  });
 }

@@ -192,6 +192,7 @@ describe('the join server', () => {
     [{ logCleanerDeleteRetentionMs: 1 }, 'log.cleaner.delete.retention.ms=1'],
     [{ logCleanerMinCompactionLagMs: 0 }, 'log.cleaner.min.compaction.lag.ms=0'],
     [{ offsetsRetentionMinutes: 1 }, 'offsets.retention.minutes=1'],
+    [{ offsetsRetentionMinutes: 10_080 }, 'offsets.retention.minutes=10080 instead of unset'],
     [{ backupRetentionMs: 3_600_000 }, 'backup.retention.ms=3600000'],
   ])('does not let a single machine grow by a broker with %j', async (changes, text) => {
     const { ask, store } = await setUp(undefined, [1]);

@@ -1,8 +1,10 @@
 /** Loaded only when the retention of a new broker may differ. */
 import type { MetadataState } from '@streambus/metadata';
 import type { Logger } from '@streambus/runtime';
-import { parseSetting } from '@streambus/settings';
-import { type RetainingBroker, retentionKeys } from './join-retention.ts';
+import { factsOfKey, parseSetting } from '@streambus/settings';
+import { type RetainingBroker, retentionKeys, unset } from './join-retention.ts';
+
+const yearMinutes = 365 * 24 * 60;
 
 /** @returns why the new broker is refused, if it is */
 export function checkRetention(
@@ -35,8 +37,11 @@ export function compareRetention(
         clusterConfigs.get(key) ??
         retention.find((each) => each.key === key)?.value,
     );
-    if (offered === undefined || kept === undefined) return [];
-    return keepsLess(parseSetting(key, offered), parseSetting(key, kept)) ? `${key}=${offered} instead of ${kept}` : [];
+    if (offered === undefined || kept === undefined || offered === kept) return [];
+    // Without the setting, offsets stay for at least its default, and while there is room, which a year comes close to.
+    const least = parseSetting(key, offered === unset ? factsOfKey(key).defaultText : offered);
+    const most = kept === unset ? yearMinutes : parseSetting(key, kept);
+    return keepsLess(least, most) ? `${key}=${offered} instead of ${kept}` : [];
   });
   if (shorter.length === 0) return undefined;
   return `it would delete data that the cluster keeps, because it has ${shorter.join(', ')}; give it the cluster's settings, or change those first, as with "streambus cluster settings --set"`;
