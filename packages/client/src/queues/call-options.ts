@@ -142,6 +142,8 @@ export function checkClearArguments(settings: Settings, state: string, extra: re
 
 function maySelect(argument: unknown): boolean {
   if (!isObject(argument)) return argument !== undefined && argument !== null && typeof argument !== 'boolean';
+  // A key that is undefined is a tenant that the caller has failed to find.
+  if ('key' in argument) return true;
   return Object.getPrototypeOf(argument) !== Object.prototype || namesIn(argument).some((name) => name !== 'signal');
 }
 

@@ -58,7 +58,16 @@ describe('arguments that a call ignores', () => {
     const { cluster } = await startJobBroker();
     const mails = cluster.queue('mails');
     await mails.add(1);
-    for (const filter of [{ grace: 86_400_000 }, 86_400_000, 0, 'delayed', ['a'], new Date(), () => false])
+    for (const filter of [
+      { grace: 86_400_000 },
+      { key: undefined },
+      86_400_000,
+      0,
+      'delayed',
+      ['a'],
+      new Date(),
+      () => false,
+    ])
       await expect(call(mails, 'clear', 'waiting', filter)).rejects.toMatchObject({ code: 'CLIENT_INVALID' });
     expect(await mails.counts()).toEqual({ ...noJobs, waiting: 1 });
     expect(await Promise.all((['failed', 'waiting'] as const).map(mails.clear.bind(mails)))).toEqual([0, 1]);
