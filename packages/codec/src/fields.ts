@@ -20,6 +20,13 @@ export function constant(constants: Readonly<Record<string, number>>, value: num
   throw new CodecError('CODEC_NOT_ENCODABLE', `"${value}" is not one of ${Object.keys(constants).join(', ')}`);
 }
 
+/** Omits empty data. protobufjs would read a string as base64. @throws CodecError `CODEC_NOT_ENCODABLE` */
+export function dataOrNull(data: Uint8Array, what: string): Uint8Array | null {
+  if (data.length === 0) return null;
+  if (typeof data !== 'string') return data;
+  throw new CodecError('CODEC_NOT_ENCODABLE', `${what} is a string; it must be a Uint8Array`);
+}
+
 /** Checks numbers for a repeated 32-bit field. @throws CodecError `CODEC_NOT_ENCODABLE` */
 export function int32s(values: readonly number[], what: string): number[] {
   return values.map((value) => int32(value, what));

@@ -21,7 +21,7 @@ import {
   resourceConfigsFromWire,
 } from './metadata-fields.ts';
 import { quotaFromWire, ruleFromWire, tokenFromWire, userFromWire } from './security-fields.ts';
-import { fromBytes } from './wire.ts';
+import { fromBytes, inputBytes } from './wire.ts';
 
 const formatWithFencedIsr = 1;
 /**
@@ -40,7 +40,15 @@ export function formatOfLevel(level: number): number {
 }
 
 const what = 'metadata state';
-const fields = { brokers: 6, topics: 7, resourceConfigs: 8, accessRules: 9, delegationTokens: 12 } as const;
+const fields = {
+  brokers: 6,
+  topics: 7,
+  resourceConfigs: 8,
+  accessRules: 9,
+  delegationTokens: 12,
+  isBegun: 13,
+  isEnded: 14,
+} as const;
 
 /** Security entries such as ACLs are passed on in batches of this size, which is faster than one at a time. */
 const entriesAtOnce = 500;
@@ -63,6 +71,7 @@ export class MetadataStateDecoder {
   #entries: Uint8Array[] = [];
   #partitionOf: (partition: wire.Partition.$Properties) => Partition = partitionFromWire;
   #topicName: string | undefined;
+  #lacksEnd = false;
 
   /** @param parts - receives the parts, and checks the invariants */
   constructor(parts: StateParts) {
@@ -71,11 +80,12 @@ export class MetadataStateDecoder {
 
   /** Adds the next piece, which may be empty. @throws CodecError for invalid bytes; do not add more then */
   add(piece: Uint8Array): void {
-    for (const { number, whole, content } of this.#cutter.add(piece)) {
+    for (const { number, whole, content } of this.#cutter.add(inputBytes(piece))) {
       if (number === fields.brokers) this.#addBroker(contentOf(number, content));
       else if (number === fields.topics) this.#addTopic(contentOf(number, content));
       else if (number < fields.brokers || number === fields.resourceConfigs) this.#addToHead(number, whole);
       else if (number >= fields.accessRules && number <= fields.delegationTokens) this.#addSecurity(whole);
+      else if (number === fields.isBegun || number === fields.isEnded) this.#lacksEnd = number === fields.isBegun;
       // Fields with higher numbers come from a later version, and are optional.
       this.#refuseViolation();
     }
@@ -84,6 +94,7 @@ export class MetadataStateDecoder {
   /** Call this after the last piece. @throws CodecError when the state is incomplete */
   end(): void {
     this.#cutter.end();
+    if (this.#lacksEnd) throw new CodecError('CODEC_MALFORMED', 'a metadata state is incomplete: its end is missing');
     if (this.#stage === 'head') this.#endHead();
     this.#fileEntries();
     this.#parts.end();
@@ -101,7 +112,7 @@ export class MetadataStateDecoder {
         throw new CodecError(
           'CODEC_FORMAT_UNSUPPORTED',
           `a metadata state has format ${format}; this version reads formats ${formatWithFencedIsr} to ${latestFormat}. ` +
-            'A newer version of StreamBus wrote it: start that version',
+            (format === 0 ? 'It is empty, or no state' : 'A newer version of StreamBus wrote it: start that version'),
         );
       }
       if (format === formatWithFencedIsr) this.#partitionOf = partitionFromFormat1;

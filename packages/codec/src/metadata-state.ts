@@ -27,6 +27,8 @@ import { toBytes } from './wire.ts';
 // Limits the time to encode a piece, which blocks the event loop.
 const maxPartitionsPerPiece = 1000;
 const maxEntriesPerPiece = 500;
+/** Below it, the bytes stay equal to those of earlier versions. */
+const marksEndFromLevel = 20;
 
 /** Encodes a whole state. Equal states have equal bytes. @throws CodecError `CODEC_NOT_ENCODABLE` */
 export function encodeMetadataState(state: MetadataState): Uint8Array {
@@ -39,10 +41,15 @@ export function encodeMetadataState(state: MetadataState): Uint8Array {
  * later commands are applied.
  */
 export function* encodeMetadataStatePieces(state: MetadataState): Generator<Uint8Array, undefined, undefined> {
-  yield encodeHead(state);
+  const marksEnd = metadataLevel(state) >= marksEndFromLevel;
+  const head = encodeHead(state);
+  // The format stays first. The head repeats it, and has no mark, because it is hashed.
+  const format = formatOfLevel(metadataLevel(state));
+  yield marksEnd ? joinBytes([toBytes(wire.State, { format, isBegun: true }), head]) : head;
   for (const part of securityParts(state)) yield* part.encode();
   for (const broker of state.brokers.values()) yield encodeBroker(broker);
   for (const topic of state.topics.values()) yield* encodeTopicPieces(topic);
+  if (marksEnd) yield toBytes(wire.State, { isEnded: true });
 }
 
 /** Encodes the general part of a state. */

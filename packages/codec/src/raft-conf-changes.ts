@@ -7,7 +7,7 @@ import {
   type NodeId,
   nodeId,
 } from '@streambus/raft';
-import { constant, count, numberAmong, numberTable } from './fields.ts';
+import { constant, count, dataOrNull, numberAmong, numberTable } from './fields.ts';
 import { raft as wire } from './generated/raft.js';
 import { idsFromWire, idsToWire, plainBytes } from './raft-log.ts';
 import { fromBytes, toBytes } from './wire.ts';
@@ -18,7 +18,7 @@ export function encodeConfChange({ id, type, nodeId, context }: ConfChange): Uin
     id: count(id, 'id of a membership change'),
     type: constant(ConfChangeType, type),
     nodeId: count(nodeId, 'node id'),
-    context: context.length === 0 ? null : context,
+    context: dataOrNull(context, 'the context of a membership change'),
   });
 }
 
@@ -40,7 +40,7 @@ export function encodeConfChangeV2({ transition, changes, context }: ConfChangeV
       type: constant(ConfChangeType, type),
       nodeId: count(nodeId, 'node id'),
     })),
-    context: context.length === 0 ? null : context,
+    context: dataOrNull(context, 'the context of a membership change'),
   });
 }
 

@@ -11,7 +11,7 @@ import {
   type SnapshotMetadata,
   term,
 } from '@streambus/raft';
-import { constant, count, numberAmong, numberTable } from './fields.ts';
+import { constant, count, dataOrNull, numberAmong, numberTable } from './fields.ts';
 import { raft as wire } from './generated/raft.js';
 import { fromBytes, toBytes } from './wire.ts';
 
@@ -91,7 +91,7 @@ export function entryToWire(entry: Entry): wire.Entry.$Properties {
     type: constant(EntryType, type),
     term: count(entry.term, 'term of an entry'),
     index: count(entry.index, 'index of an entry'),
-    data: data.length === 0 ? null : data,
+    data: dataOrNull(data, 'the data of an entry'),
   };
 }
 
@@ -169,7 +169,7 @@ function snapshotMetadataFromWire(metadata: wire.SnapshotMetadata.$Properties): 
 }
 
 export function snapshotToWire({ data, metadata }: Snapshot): wire.Snapshot.$Properties {
-  return { data: data.length === 0 ? null : data, metadata: snapshotMetadataToWire(metadata) };
+  return { data: dataOrNull(data, 'the data of a snapshot'), metadata: snapshotMetadataToWire(metadata) };
 }
 
 export function snapshotFromWire(snapshot: wire.Snapshot.$Properties): Snapshot {

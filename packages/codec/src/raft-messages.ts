@@ -1,5 +1,5 @@
 import { logIndex, type Message, MessageType, nodeId, term } from '@streambus/raft';
-import { constant, count, numberAmong, numberTable } from './fields.ts';
+import { constant, count, dataOrNull, numberAmong, numberTable } from './fields.ts';
 import { raft as wire } from './generated/raft.js';
 import { entryFromWire, entryToWire, plainBytes, snapshotFromWire, snapshotToWire } from './raft-log.ts';
 import { fromBytes, toBytes } from './wire.ts';
@@ -35,7 +35,7 @@ function messageToWire(message: Message): wire.Message.$Properties {
     snapshot: snapshot === undefined ? null : snapshotToWire(snapshot),
     reject,
     rejectHint: count(message.rejectHint, 'rejectHint'),
-    context: context.length === 0 ? null : context,
+    context: dataOrNull(context, 'the context of a message'),
     vote: count(message.vote, 'vote'),
     responses: message.responses.map(messageToWire),
   };

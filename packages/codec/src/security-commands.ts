@@ -1,5 +1,6 @@
 import type { SecurityCommand } from '@streambus/metadata';
 import type { CommandCodecs } from './command-codec.ts';
+import { CodecError } from './errors.ts';
 import { count } from './fields.ts';
 import { given } from './metadata-fields.ts';
 import {
@@ -41,7 +42,11 @@ export const securityCommands: CommandCodecs<SecurityCommand['kind']> = {
   },
   configureClientQuotas: {
     toWire: ({ changes }) => ({
-      changes: changes.map(({ entity, key, value }) => ({ entity: entityToWire(entity), key, value })),
+      changes: changes.map(({ entity, key, value }) => ({
+        entity: entityToWire(entity),
+        key,
+        value: quotaValue(key, value),
+      })),
     }),
     fromWire: ({ changes }) => ({
       kind: 'configureClientQuotas',
@@ -77,3 +82,12 @@ export const securityCommands: CommandCodecs<SecurityCommand['kind']> = {
     }),
   },
 };
+
+/** An absent value would delete the quota, as null does. */
+function quotaValue(key: string, value: number | null | undefined): number | null {
+  if (value !== undefined) return value;
+  throw new CodecError(
+    'CODEC_NOT_ENCODABLE',
+    `the quota ${key} has no value; it must be a number, or null to delete it`,
+  );
+}

@@ -106,7 +106,9 @@ function entriesToWire(settings: Readonly<Record<string, string>> | undefined): 
 
 function changeToWire(change: ConfigChange): wire.ConfigChange.$Properties {
   const { operation, key } = change;
-  return { operation: operations.encode(operation), key, value: change.operation === 'delete' ? '' : change.value };
+  const value = change.operation === 'delete' ? '' : change.value;
+  if (value !== undefined && value !== null) return { operation: operations.encode(operation), key, value };
+  throw new CodecError('CODEC_NOT_ENCODABLE', `the value of the setting ${key} is ${value}; it must be a string`);
 }
 
 function changeFromWire(change: wire.ConfigChange.$Properties): ConfigChange {

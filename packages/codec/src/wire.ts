@@ -1,4 +1,6 @@
-import { toError } from '@streambus/runtime';
+import { types } from 'node:util';
+import { markAsUntransferable } from 'node:worker_threads';
+import { showValue, toError } from '@streambus/runtime';
 import protobuf from 'protobufjs/minimal.js';
 import { CodecError } from './errors.ts';
 
@@ -18,8 +20,7 @@ const ReaderBase = protobuf.Reader as unknown as new (bytes: Uint8Array) => Read
  */
 export class NumberReader extends ReaderBase {
   constructor(bytes: Uint8Array) {
-    // Views of a Buffer are Buffers. This makes the results plain arrays for every input.
-    super(bytes.constructor === Uint8Array ? bytes : new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength));
+    super(inputBytes(bytes));
     this.discardUnknown = true;
   }
 
@@ -45,6 +46,21 @@ export class NumberReader extends ReaderBase {
   }
 }
 
+/**
+ * Returns a plain array, because the views of a Buffer are Buffers. protobufjs would read other values as an empty
+ * message, such as a hard state without its vote.
+ *
+ * @throws CodecError `CODEC_MALFORMED`
+ */
+export function inputBytes(input: unknown): Uint8Array {
+  if (ArrayBuffer.isView(input))
+    return input.constructor === Uint8Array
+      ? (input as Uint8Array)
+      : new Uint8Array(input.buffer, input.byteOffset, input.byteLength);
+  if (types.isAnyArrayBuffer(input)) return new Uint8Array(input);
+  throw new CodecError('CODEC_MALFORMED', `the input is ${showValue(input, 'secret')}; it must be a Uint8Array`);
+}
+
 function checkedNumber(value: number): number {
   if (value <= Number.MAX_SAFE_INTEGER) return value;
   throw new CodecError('CODEC_NUMBER_TOO_LARGE', `a 64-bit field is about ${value}; it must be at most 2^53-1`);
@@ -54,6 +70,19 @@ function checkedNumber(value: number): number {
 class NumberWriter extends protobuf.Writer {
   override uint64(value: number): protobuf.Writer {
     return value <= 0xffffffff ? this.uint32(value) : super.uint64(value);
+  }
+
+  /** protobufjs would write any other value as the empty string. */
+  override string(value: string): protobuf.Writer {
+    if (typeof value === 'string') return super.string(value);
+    throw new CodecError('CODEC_NOT_ENCODABLE', `a text field is ${showValue(value)}; it must be a string`);
+  }
+
+  /** protobufjs would write a value without a length as no bytes. It reads a string as base64. */
+  override bytes(value: Uint8Array | string): protobuf.Writer {
+    if (typeof value.length === 'number') return super.bytes(value);
+    if (types.isAnyArrayBuffer(value)) return super.bytes(new Uint8Array(value));
+    throw new CodecError('CODEC_NOT_ENCODABLE', `a field is ${showValue(value, 'secret')}; it must be a Uint8Array`);
   }
 }
 
@@ -93,6 +122,8 @@ let slabWriter: NumberWriter | undefined;
 function freshWriter(sizeBytes: number): NumberWriter {
   const writer = new NumberWriter();
   writer.buf = new Uint8Array(sizeBytes);
+  // A transfer to another thread would empty the other results in the slab.
+  if (sizeBytes === slabBytes) markAsUntransferable(writer.buf.buffer);
   return writer;
 }
 

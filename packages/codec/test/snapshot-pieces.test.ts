@@ -218,3 +218,15 @@ describe('an invalid snapshot', () => {
     }
   });
 });
+
+it('refuses every beginning of a state of the latest level', () => {
+  const state = stateWith({ featureLevels: new Map([[metadataFeature, latestMetadataLevel]]) });
+  const bytes = encodeMetadataState(state);
+  // The two bytes of the format alone are an empty state.
+  for (let length = 3; length < bytes.length; length++)
+    expect(
+      codeOf(() => restored([bytes.subarray(0, length)])),
+      `${length} bytes`,
+    ).toBeDefined();
+  expect(hashMetadataState(restored([bytes]))).toEqual(hashMetadataState(state));
+});

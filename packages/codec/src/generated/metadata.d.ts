@@ -5620,6 +5620,12 @@ export namespace metadata {
         /** State delegationTokens. */
         delegationTokens: metadata.DelegationToken.$Properties[];
 
+        /** State isBegun. */
+        isBegun: boolean;
+
+        /** State isEnded. */
+        isEnded: boolean;
+
         /**
          * Encodes the specified State message. Does not implicitly {@link metadata.State.verify|verify} messages.
          * @param message State message or plain object to encode
@@ -5679,6 +5685,12 @@ export namespace metadata {
 
             /** State delegationTokens */
             delegationTokens?: (metadata.DelegationToken.$Properties[]|null);
+
+            /** State isBegun */
+            isBegun?: (boolean|null);
+
+            /** State isEnded */
+            isEnded?: (boolean|null);
 
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];

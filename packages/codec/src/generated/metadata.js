@@ -8409,6 +8409,10 @@ export const metadata = $root.metadata = (() => {
 
         State.prototype.delegationTokens = $util.emptyArray;
 
+        State.prototype.isBegun = false;
+
+        State.prototype.isEnded = false;
+
         State.encode = function (message, writer, _depth) {
             if (!writer)
                 writer = $Writer.create();
@@ -8449,6 +8453,10 @@ export const metadata = $root.metadata = (() => {
             if (message.delegationTokens != null && message.delegationTokens.length)
                 for (let i = 0; i < message.delegationTokens.length; ++i)
                     $root.metadata.DelegationToken.encode(message.delegationTokens[i], writer.uint32(/* id 12, wireType 2 =*/98).fork(), _depth + 1).ldelim();
+            if (message.isBegun != null && message.isBegun !== false)
+                writer.uint32(/* id 13, wireType 0 =*/104).bool(message.isBegun);
+            if (message.isEnded != null && message.isEnded !== false)
+                writer.uint32(/* id 14, wireType 0 =*/112).bool(message.isEnded);
             if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                 for (let i = 0; i < message.$unknowns.length; ++i)
                     writer.raw(message.$unknowns[i]);
@@ -8579,6 +8587,24 @@ export const metadata = $root.metadata = (() => {
                         if (!(message.delegationTokens && message.delegationTokens.length))
                             message.delegationTokens = [];
                         message.delegationTokens.push($root.metadata.DelegationToken.decode(reader, reader.size(), $undefined, _depth + 1));
+                        continue;
+                    }
+                case 13: {
+                        if (wireType !== 0)
+                            break;
+                        if (value = reader.bool())
+                            message.isBegun = value;
+                        else
+                            delete message.isBegun;
+                        continue;
+                    }
+                case 14: {
+                        if (wireType !== 0)
+                            break;
+                        if (value = reader.bool())
+                            message.isEnded = value;
+                        else
+                            delete message.isEnded;
                         continue;
                     }
                 }

@@ -43,10 +43,17 @@ export function decodeConfChange(entry: Pick<Entry, 'type' | 'data'>): ConfChang
   }
 }
 
+/** JavaScript callers pass the name of a constant too, which would be written as 0, and so turn a removal into an addition. */
+function numberOf(constants: Readonly<Record<string, number>>, value: number | string): number {
+  const number = typeof value === 'string' ? (constants[value] ?? Number(value)) : value;
+  if (!Number.isNaN(number)) return number;
+  throw new RaftError('RAFT_CONF_CHANGE_INVALID', `"${value}" is not one of ${Object.keys(constants).join(', ')}`);
+}
+
 function encodeV1(change: ConfChange): Uint8Array {
   const bytes: number[] = [];
   pushVarintField(bytes, 1, change.id);
-  pushVarintField(bytes, 2, change.type);
+  pushVarintField(bytes, 2, numberOf(ConfChangeType, change.type));
   pushVarintField(bytes, 3, change.nodeId);
   if (change.context.length > 0) pushBytesField(bytes, 4, change.context);
   return Uint8Array.from(bytes);
@@ -54,10 +61,10 @@ function encodeV1(change: ConfChange): Uint8Array {
 
 function encodeV2(change: ConfChangeV2): Uint8Array {
   const bytes: number[] = [];
-  pushVarintField(bytes, 1, change.transition);
+  pushVarintField(bytes, 1, numberOf(ConfChangeTransition, change.transition));
   for (const single of change.changes) {
     const part: number[] = [];
-    pushVarintField(part, 1, single.type);
+    pushVarintField(part, 1, numberOf(ConfChangeType, single.type));
     pushVarintField(part, 2, single.nodeId);
     pushBytesField(bytes, 2, part);
   }
