@@ -284,16 +284,16 @@ importers:
         specifier: ^2.1.13
         version: 2.1.13(hono@5.0.3)
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/server
       hono:
         specifier: ^5.0.3
@@ -314,16 +314,16 @@ importers:
         specifier: ^0.0.0
         version: link:../handlers
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -335,13 +335,13 @@ importers:
   internal/kernel/broker-api:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/transport':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/transport
 
   internal/kernel/certificates:
@@ -359,31 +359,31 @@ importers:
         specifier: ^0.0.0
         version: link:../broker-api
       '@streambus/codec':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/codec
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/raft-node':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/raft-node
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
         version: link:../settings
       '@streambus/transport':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/transport
 
   internal/kernel/coordination:
@@ -395,22 +395,22 @@ importers:
         specifier: ^0.0.0
         version: link:../cluster
       '@streambus/coordinator':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/coordinator
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../partitions
       '@streambus/replication':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/settings':
         specifier: ^0.0.0
@@ -428,31 +428,31 @@ importers:
         specifier: ^0.0.0
         version: link:../coordination
       '@streambus/coordinator':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/coordinator
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../partitions
       '@streambus/raft-node':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/raft-node
       '@streambus/replication':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -464,10 +464,10 @@ importers:
   internal/kernel/logging:
     dependencies:
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/settings':
         specifier: ^0.0.0
@@ -495,34 +495,34 @@ importers:
         specifier: ^0.0.0
         version: link:../cluster
       '@streambus/coordinator':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/coordinator
       '@streambus/handlers':
         specifier: ^0.0.0
         version: link:../handlers
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../partitions
       '@streambus/raft-node':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/raft-node
       '@streambus/replication':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/server
       '@streambus/service':
         specifier: ^0.0.0
@@ -531,7 +531,7 @@ importers:
         specifier: ^0.0.0
         version: link:../settings
       '@streambus/transport':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/transport
 
   internal/kernel/partitions:
@@ -540,19 +540,19 @@ importers:
         specifier: ^0.0.0
         version: link:../broker-api
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/log':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/log
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/replication':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/settings':
         specifier: ^0.0.0
@@ -573,22 +573,22 @@ importers:
         specifier: ^0.0.0
         version: link:../handlers
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/replication':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -601,16 +601,16 @@ importers:
   internal/kernel/settings:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/security
 
   internal/services/backup:
@@ -619,34 +619,34 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/broker-api
       '@streambus/codec':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/codec
       '@streambus/coordinator':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/coordinator
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/log':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/log
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/object-store':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/object-store
       '@streambus/raft-node':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/raft-node
       '@streambus/replication':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/security
       '@streambus/service':
         specifier: ^0.0.0
@@ -671,19 +671,19 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/handlers
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../../kernel/partitions
       '@streambus/replication':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/service':
         specifier: ^0.0.0
@@ -705,19 +705,19 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/cluster
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/replication':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/security
       '@streambus/service':
         specifier: ^0.0.0
@@ -736,28 +736,28 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/broker-api
       '@streambus/client':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/client
       '@streambus/handlers':
         specifier: ^0.0.0
         version: link:../../kernel/handlers
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../../kernel/partitions
       '@streambus/replication':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/security
       '@streambus/service':
         specifier: ^0.0.0
@@ -773,25 +773,25 @@ importers:
   internal/services/queues:
     dependencies:
       '@streambus/coordinator':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/coordinator
       '@streambus/handlers':
         specifier: ^0.0.0
         version: link:../../kernel/handlers
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../../kernel/partitions
       '@streambus/replication':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/service':
         specifier: ^0.0.0
@@ -816,25 +816,25 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/cluster
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/replication':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/replication
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/schemas':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/schemas
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/server
       '@streambus/service':
         specifier: ^0.0.0
@@ -862,25 +862,25 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/certificates
       '@streambus/client':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/client
       '@streambus/filter':
         specifier: ^0.0.0
         version: link:../filter
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/schemas':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/schemas
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/security
       '@streambus/settings':
         specifier: ^0.0.0
@@ -898,7 +898,7 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/broker-api
       '@streambus/client':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/client
       '@streambus/cluster':
         specifier: ^0.0.0
@@ -907,22 +907,22 @@ importers:
         specifier: ^0.0.0
         version: link:../filter
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/schemas':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/schemas
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -963,7 +963,7 @@ importers:
   internal/tools/filter:
     dependencies:
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
 
   internal/tools/local-commands:
@@ -987,7 +987,7 @@ importers:
         specifier: ^0.0.0
         version: link:../cli
       '@streambus/client':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/client
       '@streambus/cluster':
         specifier: ^0.0.0
@@ -996,25 +996,25 @@ importers:
         specifier: ^0.0.0
         version: link:../../services/delays
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/logging':
         specifier: ^0.0.0
         version: link:../../kernel/logging
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/object-store':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/object-store
       '@streambus/partitions':
         specifier: ^0.0.0
         version: link:../../kernel/partitions
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/schemas':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/schemas
       '@streambus/service':
         specifier: ^0.0.0
@@ -1044,16 +1044,16 @@ importers:
         specifier: ^0.0.0
         version: link:../console
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/metadata
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/settings':
         specifier: ^0.0.0
         version: link:../../kernel/settings
       '@streambus/transport':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/transport
       hono:
         specifier: ^5.0.3
@@ -1065,22 +1065,22 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/broker-api
       '@streambus/client':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/client
       '@streambus/handlers':
         specifier: ^0.0.0
         version: link:../../kernel/handlers
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/kafka
       '@streambus/runtime':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/runtime
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/security
       '@streambus/server':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../../../packages/server
       '@streambus/settings':
         specifier: ^0.0.0
@@ -1133,10 +1133,10 @@ importers:
   packages/codec:
     dependencies:
       '@streambus/metadata':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../metadata
       '@streambus/raft':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../raft
       protobufjs:
         specifier: ^8.8.1
@@ -1152,7 +1152,7 @@ importers:
   packages/coordinator:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../kafka
       re2js:
         specifier: ^2.10.0
@@ -1291,13 +1291,13 @@ importers:
   packages/raft-node:
     dependencies:
       '@streambus/log':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../log
       '@streambus/raft':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../raft
       '@streambus/transport':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../transport
       zod:
         specifier: ^4.6.7
@@ -1322,10 +1322,10 @@ importers:
   packages/replication:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../kafka
       '@streambus/log':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../log
       zod:
         specifier: ^4.6.7
@@ -1382,10 +1382,10 @@ importers:
   packages/server:
     dependencies:
       '@streambus/kafka':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../kafka
       '@streambus/security':
-        specifier: ^0.4.0
+        specifier: ^0.5.0
         version: link:../security
       zod:
         specifier: ^4.6.7
