@@ -18,7 +18,7 @@ export const tiered = range(4000, 1).map((number) => `${number}`.padStart(1000, 
 export const keepEverything = ['offsets.retention.minutes=100000000', 'log.retention.ms=-1'];
 
 /** Brokers start on the day of the newest sample, so that its delayed jobs and schedules never fall due. */
-const shiftMs = Date.parse('2027-01-05T19:00:00Z') - Date.now();
+const shiftMs = Date.parse('2027-01-05T20:00:00Z') - Date.now();
 const clock = { ...nodeClock, wallTimeMs: () => Date.now() + shiftMs };
 
 /** @returns the location of the sample's backup */
