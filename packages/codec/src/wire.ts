@@ -146,7 +146,7 @@ function decoded<Shape>(what: string, type: WireDecoder<Shape>, bytes: Uint8Arra
   } catch (error) {
     if (error instanceof CodecError) throw error;
     const cause = toError(error);
-    throw new CodecError('CODEC_MALFORMED', `${bytes.length} bytes are not a valid ${what}: ${cause.message}`, {
+    throw new CodecError('CODEC_MALFORMED', `${bytes.byteLength} bytes are not a valid ${what}: ${cause.message}`, {
       cause,
     });
   }
