@@ -59,7 +59,6 @@ function reportOfListener(name: string, thrown: unknown, logger: Logger): void {
 }
 
 function reportFailure(name: string, thrown: unknown, logger: Pick<Logger, 'error'> | undefined): void {
-  const code = 'SB_CALLBACK_THREW';
-  if (logger === undefined) warnOnce(`${name} threw: ${toError(thrown).message}`, code);
-  else logger.error({ code, err: thrown }, `${name} threw`);
+  if (logger === undefined) warnOnce(`${name} threw: ${toError(thrown).message}`, 'SB_CALLBACK_THREW');
+  else logger.error({ err: thrown }, `${name} threw`);
 }

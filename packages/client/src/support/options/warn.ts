@@ -16,7 +16,7 @@ export function warn(thrown: unknown, context?: string): void {
 
 /** Like {@link warn}, and also logs it as an error. The client's default logger drops those, so nothing is printed twice. */
 export function warnAndLog(logger: Logger, fields: LogFields, thrown: unknown, context?: string): void {
-  logger.error({ ...fields, code, err: thrown }, describe(thrown, context));
+  logger.error({ ...fields, err: thrown }, describe(thrown, context));
   warn(thrown, context);
 }
 
