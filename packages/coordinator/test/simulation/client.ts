@@ -7,6 +7,7 @@ import type { World } from './world.ts';
 export const groupId = 'group';
 export const topic = 'topic';
 export const partitionCount = 6;
+export const rebalanceTimeoutMs = 6000;
 
 const text = new TextEncoder();
 const decoder = new TextDecoder();
@@ -119,7 +120,7 @@ export class Client {
       clientId: name,
       clientHost: '/10.0.0.1',
       sessionTimeoutMs: 8000,
-      rebalanceTimeoutMs: 6000,
+      rebalanceTimeoutMs,
       protocolType: 'consumer',
       protocols: protocols.map((protocol) => ({ name: protocol, metadata: text.encode(name) })),
     };

@@ -1,10 +1,12 @@
 import { assert, getOrSet } from '@streambus/runtime';
 import type { GroupErrorName } from '../../src/api/errors.ts';
 import type { ResponseEffect } from '../../src/state/effects.ts';
-import { type Assignment, type Client, groupId, partitionCount, topic } from './client.ts';
+import { type Assignment, type Client, groupId, partitionCount, rebalanceTimeoutMs, topic } from './client.ts';
 import type { World } from './world.ts';
 
 const uuidLength = 36;
+/** The longest delays of a client's request and of its response, with the response before them. */
+const maxRoundTripMs = 1500 + 2 * 120;
 
 /** Watches a whole run, and fails it at the first thing that must not happen. */
 export class Observer {
@@ -15,6 +17,8 @@ export class Observer {
   readonly #nextOffsets = new Map<number, number>();
   /** The last generation that each member id has joined, whether its client got the response or not. */
   readonly #joined = new Map<string, number>();
+  /** When each generation's first JoinGroup response was sent. */
+  readonly #beganMs = new Map<number, number>();
   #lastGeneration = 0;
   readonly errors: Map<string, number> = new Map<string, number>();
   synced = 0;
@@ -35,6 +39,7 @@ export class Observer {
     if (response.api !== 'JoinGroup' || response.response.error !== 'NONE') return;
     const { generationId, leader, memberId } = response.response;
     this.#joined.set(memberId, generationId);
+    getOrSet(this.#beganMs, generationId, () => this.#world.nowMs);
     assert(generationId >= this.#lastGeneration, () => `generation ${generationId} after ${this.#lastGeneration}`);
     this.#lastGeneration = generationId;
     const identity = this.#identity(leader);
@@ -56,8 +61,19 @@ export class Observer {
     }
     // A JoinGroup of a lost connection can arrive late, and take its member into the next generation.
     if (error === 'ILLEGAL_GENERATION' && (this.#joined.get(client.memberId) ?? -1) > client.generationId) return;
+    if (error === 'UNKNOWN_MEMBER_ID' && this.#hasJustMissedSync(client)) return;
     // A rebalance goes on without a static member that is late, and a newer life of one fences an older one.
     assert(isStatic && (error === 'ILLEGAL_GENERATION' || error === 'FENCED_INSTANCE_ID'), who);
+  }
+
+  /** A static member is removed if none of its lives syncs within the rebalance timeout, also while its next life joins. */
+  #hasJustMissedSync({ traits }: Client): boolean {
+    if (traits.instanceId === null) return false;
+    return [...this.#beganMs].some(([generationId, beganMs]) => {
+      const overdueMs = this.#world.nowMs - beganMs - rebalanceTimeoutMs;
+      const hasSynced = this.#assignments.get(generationId)?.has(`${traits.instanceId}-`);
+      return overdueMs >= 0 && overdueMs <= maxRoundTripMs && !hasSynced;
+    });
   }
 
   /** One generation has one assignment. */
