@@ -43,7 +43,9 @@ export function Keys({
               cell: ({ key, isHeld, isLimited }) => (
                 <>
                   <KeyLink queue={queue} value={key} canSelectJobs={canSelectJobs} />{' '}
-                  {isHeld && <Badge tone="warn">held</Badge>} {isLimited && <Badge tone="warn">limited</Badge>}
+                  {isHeld && <Badge tone="warn">held</Badge>}
+                  {isHeld && isLimited && ' '}
+                  {isLimited && <Badge tone="warn">limited</Badge>}
                 </>
               ),
             },
