@@ -163,7 +163,16 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   'docs/guides/from-platformatic-kafka.md': { steps: { bakery: parcel } },
   'docs/guides/groups.md': {
     setUp: `broker; ${orders}; streambus groups reset billing orders --to-beginning --yes`,
-    steps: { cooking: { until: 'cooking {' } },
+    steps: {
+      cooking: { until: 'cooking {' },
+      'nightly-report': { within: client('const report = new Set();\nEXCERPT') },
+      'payer-1': {
+        before:
+          'streambus topics create refunds; echo 1 | streambus produce refunds; streambus groups reset payer refunds --to-beginning --yes',
+        within: client("const pay = () => console.log('paid');\nEXCERPT"),
+        until: 'paid',
+      },
+    },
   },
   'docs/guides/deploy-workers.md': {
     setUp: `${withAcls}; streambus queues create mails; streambus queues add mails '{"to":"ann"}'`,
@@ -387,7 +396,10 @@ export const plans: Readonly<Record<string, PagePlan>> = {
   'docs/tutorials/three-brokers.md': { setUp: '', steps: { startCluster: { before: 'stop' } } },
   'docs/reference/troubleshooting.md': {
     setUp: `broker; ${ownConfig}; echo 127.0.0.1 HOST >> /etc/hosts`,
-    steps: { 'HOST:PORT': { replace: { PORT: '9092' } } },
+    steps: {
+      'HOST:PORT': { replace: { PORT: '9092' } },
+      'topics alter': { before: `${orders}; streambus groups reset billing orders --to-beginning --yes` },
+    },
   },
   'docs/guides/upgrade.md': {
     setUp: withTls,
