@@ -116,3 +116,10 @@ it('validates the settings of a topic that is deleted and created again', async 
   expect(overlapping).toMatchObject([{ status: 'applied' }, { refusal: { code: 'TOPIC_EXISTS' } }]);
   expect(store.state.topics.size).toBe(0);
 });
+
+it('applies a misspelled condition in a dry run too', async () => {
+  const store = await createStore();
+  await store.createTopic(topic);
+  const command = { kind: 'deleteTopic', name: 'orders', topicID: topic.topicId.replace('6f', '00') } as const;
+  expect(tryCommand(store.state, command)).toMatchObject({ refusal: { code: 'UNKNOWN_TOPIC_ID' } });
+});

@@ -1,6 +1,6 @@
 import { requireDemotions } from '../brokers/demotions.ts';
 import type { ConfigChange, MetadataCommand, SingleCommand } from '../commands/commands.ts';
-import { withPlainSettings } from '../commands/plain-settings.ts';
+import { intendedCommand } from '../commands/intended-command.ts';
 import type { CommandAnswer, Refusal } from '../commands/results.ts';
 import { isRefusalCode, MetadataError, quoted } from '../errors/errors.ts';
 import { metadataLevel } from '../features/metadata-level.ts';
@@ -34,10 +34,11 @@ export function refusedSettings(state: MetadataState, command: MetadataCommand):
 
 /** The result that a command would get now, without proposing it (`validateOnly` in Kafka). */
 export function tryCommand(state: MetadataState, command: MetadataCommand): CommandAnswer {
-  const plain = withPlainSettings(command);
-  const refusal = refusedSettings(state, plain);
+  // The store warns when the command is submitted.
+  const intended = intendedCommand(command, () => {});
+  const refusal = refusedSettings(state, intended);
   return refusal === undefined
-    ? applyCommand(state, plain).answer
+    ? applyCommand(state, intended).answer
     : { status: 'refused', version: state.version, refusal };
 }
 

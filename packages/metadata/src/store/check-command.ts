@@ -1,5 +1,5 @@
 import { checkFields, type Logger, type Rule, warnOnce } from '@streambus/runtime';
-import type { CommandKind, CommandOf, MetadataCommand, SingleCommand } from '../commands/commands.ts';
+import type { CommandKind, CommandOf, MetadataCommand } from '../commands/commands.ts';
 
 /** The codec and the state machine check the value. */
 const unchecked: Rule = [() => true, 'any value'];
@@ -41,33 +41,8 @@ export function checkOptionalFields(command: MetadataCommand, logger: Logger | u
   }
 }
 
-/** Without these fields, a command deletes or changes more. */
-const limitingFields: { readonly [Kind in CommandKind]?: readonly [name: string, misspelled: RegExp] } = {
-  deleteTopic: ['topicId', /^topic_?id$/i],
-  configureTopic: ['expected', /^expect(s|ed)?$/i],
-  configureResource: ['expected', /^expect(s|ed)?$/i],
-  configureBroker: ['brokerId', /^broker(_?id)?$/i],
-};
-
-/** Applies a misspelled field that limits its command, and warns of it. */
-export function withMeantLimits(command: MetadataCommand, logger: Logger | undefined): MetadataCommand {
-  const convert = (single: SingleCommand): SingleCommand => withMeantLimit(single, logger);
-  return command.kind === 'batch' ? { ...command, commands: command.commands.map(convert) } : convert(command);
-}
-
-function withMeantLimit(command: SingleCommand, logger: Logger | undefined): SingleCommand {
-  const [name, misspelled] = limitingFields[command.kind] ?? [];
-  if (name === undefined || Reflect.get(command, name) !== undefined) return command;
-  const warn = (message: string): void =>
-    logger === undefined ? warnOnce(message, 'SB_UNKNOWN_OPTION') : logger.warn({ code: 'SB_UNKNOWN_OPTION' }, message);
-  const [key, value] =
-    Object.entries(command).find(([each, given]) => given !== undefined && misspelled?.test(each)) ?? [];
-  if (key !== undefined) {
-    warn(`${command.kind} has no option ${key}, and takes it for ${name}`);
-    return { ...command, [name]: value };
-  }
-  // It may be that of the caller's own record of the topic.
-  if (command.kind === 'deleteTopic' && 'id' in command)
-    warn('deleteTopic has no option id, and ignores it; did you mean topicId?');
-  return command;
+/** Warns in the log, or without one as a warning of the process. */
+export function warnOfField(message: string, logger: Logger | undefined): void {
+  if (logger === undefined) warnOnce(message, 'SB_UNKNOWN_OPTION');
+  else logger.warn({ code: 'SB_UNKNOWN_OPTION' }, message);
 }

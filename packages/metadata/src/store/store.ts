@@ -11,7 +11,7 @@ import {
   type Timer,
 } from '@streambus/runtime';
 import type { CommandKind, CommandOf, MetadataCommand } from '../commands/commands.ts';
-import { withPlainSettings } from '../commands/plain-settings.ts';
+import { intendedCommand } from '../commands/intended-command.ts';
 import type { CommandAnswer, ResultOf } from '../commands/results.ts';
 import { MetadataError } from '../errors/errors.ts';
 import { emptyState } from '../state/content.ts';
@@ -20,7 +20,7 @@ import type { MetadataState, MetadataVersion } from '../state/state.ts';
 import { refusedSettings } from '../state-machine/settings-check.ts';
 import type { DeltaListener, MetadataStateMachine } from '../state-machine/state-machine.ts';
 import { CallLimit } from './call-deadline.ts';
-import { checkOptionalFields, withMeantLimits } from './check-command.ts';
+import { checkOptionalFields, warnOfField } from './check-command.ts';
 import { Breaker } from './circuit-breaker.ts';
 import { CommandCall } from './command-call.ts';
 import type { LeaderStatus, Proposer } from './proposer.ts';
@@ -285,7 +285,7 @@ class Store implements MetadataStore {
   }
 
   async #propose(given: MetadataCommand, options: CallOptions): Promise<CommandAnswer> {
-    const command = withPlainSettings(withMeantLimits(given, this.#dependencies.logger));
+    const command = intendedCommand(given, (message) => warnOfField(message, this.#dependencies.logger));
     checkOptionalFields(command, this.#dependencies.logger);
     const refusal = refusedSettings(this.state, command);
     if (refusal !== undefined) return { status: 'refused', version: this.state.version, refusal };
