@@ -35,7 +35,7 @@ it.for([
   { timeout: 900_000 },
   async ([, to], context) => {
     await using stack = new AsyncDisposableStack();
-    const { cluster, load, replace, awaitBalance, awaitDemotion, move, reassign } = await start(stack, context);
+    const { cluster, load, replace, awaitBalance, awaitDemotion, move, reassign } = await start(stack, context, to);
     if (to === 'previous') for (const id of cluster.ids) await replace(id, 'new').then(awaitBalance);
     load.start();
     await load.progress();
@@ -58,7 +58,7 @@ it.for([
   },
 );
 
-async function start(stack: AsyncDisposableStack, context: TestContext) {
+async function start(stack: AsyncDisposableStack, context: TestContext, target: Version) {
   const previous = await buildRelease(release).catch((thrown: unknown) => skipMissing(context, thrown));
   const { path } = stack.use(await makeTemporaryDirectory());
   await mkdir(`${path}/bucket`);
@@ -70,6 +70,8 @@ async function start(stack: AsyncDisposableStack, context: TestContext) {
         'remote.log.storage.system.enable=true',
         `backup.location=file:${path}/bucket`,
         'leader.imbalance.check.interval.seconds=1',
+        // A finalized upgrade cannot be rolled back.
+        `upgrade.auto.finalize=${target === 'new'}`,
         // A broker that exceeds this exits with 1, and the default is too short for a busy machine.
         'shutdown.timeout.ms=120000',
       ],
