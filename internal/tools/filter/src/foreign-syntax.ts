@@ -46,7 +46,15 @@ export function findForeignCondition(tokens: readonly Token[], at: number, isNeg
   if (isNegated && (isList || comparesField || isWorded)) return next;
   if (!foreignOperator.test(word.text)) return undefined;
   if (next.kind === 'text') return isNegated || /^%|%$/.test(next.text) ? word : undefined;
-  return isNegated && next.kind === 'word' && /^-?\d|%/.test(next.text) ? word : undefined;
+  return isNegated && beginsOperand(word, next, argument) ? word : undefined;
+}
+
+/** A number may have a unit, as in `age gt 30 days`, but a pattern has none: `feels like 30 degrees` is a sentence. */
+function beginsOperand(operator: Token, first: Token, second: Token | undefined): boolean {
+  if (first.kind !== 'word') return false;
+  if (first.text.includes('%')) return true;
+  const continues = second?.kind === 'word' && !isWord(second, 'and', 'or', '&&', '||');
+  return /^-?\d/.test(first.text) && !(isWord(operator, 'like') && continues);
 }
 
 /** Whether these tokens after a field are a comparison in another language, such as `is not null`. */
