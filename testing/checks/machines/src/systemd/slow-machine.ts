@@ -29,7 +29,8 @@ Environment=NODE_COMPILE_CACHE=/var/cache/streambus
 }
 
 /** The timeouts of commands that no option changes: for a connection, and for the start by `cluster install`. */
-const fixedTimeouts = /not complete within \d+ ms|the broker does not listen on port/;
+const fixedTimeouts =
+  /not complete within \d+ ms|not complete the TLS handshake in time|the broker does not listen on port/;
 const maxAttempts = 10;
 
 /** Runs a command again if it has only run out of time. */
