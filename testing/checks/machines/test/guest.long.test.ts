@@ -41,4 +41,23 @@ describe.skipIf(!hasGuestTools)(`a guest (needs ${guestNeeds})`, () => {
       'ext4\nkept\nxfs\nkept\n',
     );
   });
+
+  // ext4 makes a direct, synced overwrite durable with Force Unit Access, and sends no flush. XFS writes its log so.
+  it('keeps a write that no flush has followed', { timeout: 1_800_000 }, async (context) => {
+    await using prefix = await makeTemporaryDirectory();
+    await writeFile(join(prefix.path, 'block'), Buffer.alloc(4096, 'old'));
+    await using guest = await startGuest({ prefix: prefix.path, systemd: false }).catch((thrown) =>
+      skipMissing(context, thrown),
+    );
+    await guest.run('echo new | dd of=/usr/local/block bs=4096 conv=sync,notrunc oflag=direct,dsync');
+    await guest.cutPower();
+    await guest.boot();
+    expect(await guest.run('head -c 3 /usr/local/block')).toBe('new');
+  });
+
+  it('shows its console if it fails to boot', { timeout: 1_800_000 }, async (context) => {
+    const disks = [{ fileSystem: 'ext4', sizeMiB: 64, mountPoint: '/mnt/ext4', mountOptions: 'unknown' }] as const;
+    const started = startGuest({ disks, systemd: false }).catch((thrown) => skipMissing(context, thrown));
+    await expect(started).rejects.toThrow(/the guest is off.*mount: \/mnt\/ext4/s);
+  });
 });

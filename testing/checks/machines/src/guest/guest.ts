@@ -123,7 +123,7 @@ export class Guest implements AsyncDisposable {
     await this.#within('the guest has not booted', this.#qemu.booted);
   }
 
-  /** The guest's page cache is lost. A write that the guest has sent to its disk without a flush may or may not survive. */
+  /** The guest's page cache is lost. Every write that its disk has completed survives. */
   async cutPower(): Promise<void> {
     await this.#qemu?.process.kill();
   }

@@ -37,7 +37,9 @@ export class Qemu {
       stderr += text;
     });
     this.#off = this.process.ended.then((end) => {
-      throw new Error(`the guest is off: qemu ended with ${end}\n${stderr}`);
+      // A guest that panics ends qemu with 0, and only its console says why.
+      const reason = end === 0 ? readFileSync(hardware.consoleFile, 'utf8').slice(-6000) : '';
+      throw new Error(`the guest is off: qemu ended with ${end}\n${stderr}${reason}`);
     });
     const booted = Promise.withResolvers<void>();
     this.booted = Promise.race([booted.promise, this.#off]);
@@ -87,8 +89,9 @@ function parametersOf({ kernel, init, disks, nic, consoleFile }: Hardware): read
     ...['-nic', `${nic},model=virtio-net-pci`],
     ...['-device', 'nvme,serial=1'],
     ...disks.flatMap((file, index) => [
-      // A flush of the guest reaches the host's page cache, which survives qemu. The host need not sync it.
-      ...['-drive', `file=${file},format=qcow2,if=none,id=disk${index},cache=unsafe`],
+      // Each write reaches the host's page cache, which survives qemu, so the host need not sync it. Writing back would
+      // lose synced writes: qemu's NVMe ignores Force Unit Access, and qcow2 keeps its map in memory until a flush.
+      ...['-drive', `file=${file},format=qcow2,if=none,id=disk${index},cache.writeback=off,cache.no-flush=on`],
       ...['-device', `nvme-ns,drive=disk${index},nsid=${index + 1}`],
     ]),
     ...['-chardev', `file,id=console,path=${consoleFile},append=on`, '-serial', 'chardev:console'],
