@@ -1,6 +1,6 @@
 // With TEST_SEED, as in `npm test`, properties see the same values each time; without it, new ones.
 // A test that fails prints the command that runs it alone, with the same seeds.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach } from 'vitest';
 
 const { TEST_SEED: seed, TEST_SEEDS: count } = process.env;

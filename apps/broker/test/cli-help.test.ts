@@ -6,7 +6,8 @@ import { brokerCommands } from '../src/cli/broker-commands.ts';
 
 type Command = Awaited<ReturnType<typeof buildWholeProgram>>;
 
-const stdout = new PassThrough();
+// Only with an encoding does `read` return all that was written, and not the first chunk.
+const stdout = new PassThrough({ encoding: 'utf8' });
 // Help takes nothing else from the context.
 const program = await buildWholeProgram({ stdout } as unknown as CliContext, brokerCommands);
 

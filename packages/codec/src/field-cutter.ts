@@ -41,7 +41,7 @@ export class FieldCutter {
       return;
     }
     const bytes = this.#withBegun(piece);
-    for (let position = 0; position < bytes.length; ) {
+    for (let position = 0; position < bytes.length;) {
       const field = this.#fieldAt(bytes, position);
       if (typeof field === 'number') {
         this.#wantedBytes = field;

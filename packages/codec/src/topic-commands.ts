@@ -6,12 +6,7 @@ import type { metadata as wire } from './generated/metadata.js';
 import { configuredKinds, given } from './metadata-fields.ts';
 
 type TopicKind =
-  | 'createTopic'
-  | 'deleteTopic'
-  | 'configureTopic'
-  | 'configureBroker'
-  | 'configureResource'
-  | 'addPartitions';
+  'createTopic' | 'deleteTopic' | 'configureTopic' | 'configureBroker' | 'configureResource' | 'addPartitions';
 
 export const topicCommands: CommandCodecs<TopicKind> = {
   createTopic: {

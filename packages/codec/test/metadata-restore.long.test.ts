@@ -19,7 +19,7 @@ import {
 } from '@streambus/metadata';
 import { randomCommand } from '@streambus/metadata/testing';
 import { createSeededRandom } from '@streambus/runtime/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { codeOf } from './code-of.ts';
 
@@ -57,8 +57,8 @@ function field(number: number, content: Uint8Array): Uint8Array {
 const head = encodeMetadataState(emptyState());
 
 describe('a metadata state that is restored piece by piece', () => {
-  it('is the state whose pieces they are; until all are given the old one stays', () => {
-    fc.assert(
+  it('is the state whose pieces they are; until all are given the old one stays', async () => {
+    await fc.assert(
       fc.property(seeds, seeds, (seed, other) => {
         const [before, after] = [randomState(seed, 60), randomState(other, 120)];
         const machine = createMetadataStateMachine();
@@ -91,8 +91,8 @@ describe('a metadata state that is restored piece by piece', () => {
     same(Array.from(bytes.keys()));
   });
 
-  it('is the same when it is cut at random', () => {
-    fc.assert(
+  it('is the same when it is cut at random', async () => {
+    await fc.assert(
       fc.property(seeds, fc.array(fc.nat(), { maxLength: 40 }), (seed, places) => {
         const bytes = encodeMetadataState(randomState(seed, 150));
         const positions = places.map((place) => place % (bytes.length + 1)).sort((one, next) => one - next);

@@ -26,7 +26,7 @@ import {
 import { randomCommand } from '@streambus/metadata/testing';
 import { seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { codeOf } from './code-of.ts';
 
@@ -54,9 +54,9 @@ function randomSteps(seed: number, count: number): Step[] {
 const seeds = fc.integer({ min: 0, max: 2 ** 32 });
 
 describe('metadata commands and results', () => {
-  it('of every kind are read as they were written', () => {
+  it('of every kind are read as they were written', async () => {
     const kinds = new Set<string>();
-    for (const [run, seed] of fc.sample(seeds, 10 + 2 * runs).entries()) {
+    for (const [run, seed] of (await fc.sample(seeds, { numRuns: 10 + 2 * runs })).entries()) {
       if (run >= 2 * runs && kinds.size >= 29) break;
       for (const { command, answer } of randomSteps(seed, 100)) {
         kinds.add(command.kind);
@@ -115,8 +115,8 @@ describe('metadata commands and results', () => {
 });
 
 describe('a metadata state', () => {
-  it('is read as it was written, and written as the same bytes again', () => {
-    fc.assert(
+  it('is read as it was written, and written as the same bytes again', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const state = randomSteps(seed, 120).at(-1)?.state ?? emptyState();
         const bytes = encodeMetadataState(state);
@@ -136,8 +136,8 @@ describe('a metadata state', () => {
     );
   });
 
-  it('gives equal bytes on replicas that applied the same log, whether from the start, from bytes, or from a snapshot on the way', () => {
-    fc.assert(
+  it('gives equal bytes on replicas that applied the same log, whether from the start, from bytes, or from a snapshot on the way', async () => {
+    await fc.assert(
       fc.property(seeds, fc.integer({ min: 0, max: 119 }), (seed, middle) => {
         const steps = randomSteps(seed, 120);
         const log = steps.map(({ command }) => encodeMetadataCommand(command));
@@ -152,8 +152,8 @@ describe('a metadata state', () => {
     );
   });
 
-  it('has a hash that is the same on every replica, however it came to its state, and another after every command', () => {
-    fc.assert(
+  it('has a hash that is the same on every replica, however it came to its state, and another after every command', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const hashes = new Map<string, number>();
         for (const { state } of randomSteps(seed, Math.min(100, 30 * runs))) {
@@ -238,9 +238,9 @@ function partition(replicas: readonly number[]): Partition {
 }
 
 describe('bytes that were changed', () => {
-  it('are read as something else or refused by a CodecError, never anything worse', () => {
+  it('are read as something else or refused by a CodecError, never anything worse', async () => {
     const outcomes = new Map<string, number>();
-    fc.assert(
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const random = createSeededRandom(seed);
         const { command, answer, state } = randomSteps(seed, 1 + random.below(60)).at(-1) as Step;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import * as codec from '@streambus/codec/raft';
 import { ConfChangeTransition, ConfChangeType, EntryType, MessageType } from '@streambus/raft';
 import { sized } from '@streambus/runtime/seeds';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 
 const proto = readFileSync(new URL('../proto/raft.proto', import.meta.url), 'utf8');
@@ -57,8 +57,8 @@ function expectRoundTrip<Value>(
   values: fc.Arbitrary<unknown>,
   encode: (value: Value) => Uint8Array,
   decode: (bytes: Uint8Array) => Value,
-): void {
-  fc.assert(
+): Promise<void> {
+  return fc.assert(
     fc.property(values, (value) => {
       expect(comparable(decode(encode(guarded(value as Value))))).toEqual(comparable(value));
     }),
@@ -66,14 +66,14 @@ function expectRoundTrip<Value>(
   );
 }
 
-it('converts every field of raft.proto, and no other', () => {
-  expectRoundTrip(valuesOf('Message'), codec.encodeMessage, codec.decodeMessage);
-  expectRoundTrip(valuesOf('SnapshotMetadata'), codec.encodeSnapshotMetadata, codec.decodeSnapshotMetadata);
-  expectRoundTrip(valuesOf('ConfChangeV2'), codec.encodeConfChangeV2, codec.decodeConfChangeV2);
-  expectRoundTrip(valuesOf('ChangeChecks'), codec.encodeChangeChecks, codec.decodeChangeChecks);
+it('converts every field of raft.proto, and no other', async () => {
+  await expectRoundTrip(valuesOf('Message'), codec.encodeMessage, codec.decodeMessage);
+  await expectRoundTrip(valuesOf('SnapshotMetadata'), codec.encodeSnapshotMetadata, codec.decodeSnapshotMetadata);
+  await expectRoundTrip(valuesOf('ConfChangeV2'), codec.encodeConfChangeV2, codec.decodeConfChangeV2);
+  await expectRoundTrip(valuesOf('ChangeChecks'), codec.encodeChangeChecks, codec.decodeChangeChecks);
   // Addresses are a dictionary in memory, which has no place for a further field.
   expect(proto).toMatch(/message MemberAddress {([^;}]*;){2}\s*}[^{]*message MemberAddresses {[^;}]*;\s*}/);
-  expectRoundTrip(addresses, codec.encodeMemberAddresses, codec.decodeMemberAddresses);
+  await expectRoundTrip(addresses, codec.encodeMemberAddresses, codec.decodeMemberAddresses);
 });
 
 it('writes the checks of a change as fields 100 and 101, which the change skips', () => {

@@ -40,7 +40,7 @@ import {
   term,
 } from '@streambus/raft';
 import { seedCount } from '@streambus/runtime/seeds';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import protobuf from 'protobufjs/minimal.js';
 import { describe, expect, it } from 'vitest';
 import { codeOf } from './code-of.ts';
@@ -255,29 +255,28 @@ function messages(depth: number): fc.Arbitrary<Message> {
 }
 
 describe('any value', () => {
-  it('is read as it was written', () => {
+  it('is read as it was written', async () => {
     const same = <T>(
       arbitrary: fc.Arbitrary<T>,
       encode: (value: T) => Uint8Array,
       decode: (bytes: Uint8Array) => T,
-    ): void => {
+    ): Promise<void> =>
       fc.assert(
         fc.property(arbitrary, (value) => {
           expect(decode(encode(value))).toEqual(value);
         }),
         { numRuns },
       );
-    };
-    same(messages(1), encodeMessage, decodeMessage);
-    same(entries, encodeEntry, decodeEntry);
-    same(snapshots, encodeSnapshot, decodeSnapshot);
-    same(confStates, encodeConfState, decodeConfState);
-    same(changes, encodeConfChange, decodeConfChange);
-    same(changesV2, encodeConfChangeV2, decodeConfChangeV2);
+    await same(messages(1), encodeMessage, decodeMessage);
+    await same(entries, encodeEntry, decodeEntry);
+    await same(snapshots, encodeSnapshot, decodeSnapshot);
+    await same(confStates, encodeConfState, decodeConfState);
+    await same(changes, encodeConfChange, decodeConfChange);
+    await same(changesV2, encodeConfChangeV2, decodeConfChangeV2);
   });
 
-  it('has the length that the core counts for an entry', () => {
-    fc.assert(
+  it('has the length that the core counts for an entry', async () => {
+    await fc.assert(
       fc.property(entries, (value) => {
         expect(encodeEntry(value).length).toBe(entryBytes(value));
       }),
@@ -285,14 +284,14 @@ describe('any value', () => {
     );
   });
 
-  it('is what the core itself writes for a membership change', () => {
-    fc.assert(
+  it('is what the core itself writes for a membership change', async () => {
+    await fc.assert(
       fc.property(changes, (value) => {
         expect(encodeConfChange(value)).toEqual(encodeInCore(value).data);
       }),
       { numRuns },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(changesV2, (value) => {
         expect(encodeConfChangeV2(value)).toEqual(encodeInCore(value).data);
       }),
@@ -385,12 +384,12 @@ describe('what cannot be', () => {
     expect(codeOf(() => decodeMessage(deep))).toBe('CODEC_MALFORMED');
   });
 
-  it('bytes that were changed are read as something else or refused by a CodecError', () => {
+  it('bytes that were changed are read as something else or refused by a CodecError', async () => {
     const positions = fc.array(fc.record({ at: fc.nat(1000), byte: fc.integer({ min: 0, max: 255 }) }), {
       minLength: 1,
       maxLength: 4,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(messages(1), positions, fc.nat(1000), (message, flips, cut) => {
         const changed = encodeMessage(message).slice();
         for (const { at, byte } of flips) changed[at % changed.length] = byte;

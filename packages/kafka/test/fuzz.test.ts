@@ -16,7 +16,7 @@ import {
   versionsOf,
 } from '@streambus/kafka';
 import { isFull } from '@streambus/runtime/seeds';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { messageArbitrary } from './message-arbitrary.ts';
 
@@ -47,17 +47,17 @@ const anyApi: fc.Arbitrary<[Api, number]> = fc.constantFrom(...apiList).chain((a
 });
 
 /** Well-formed requests of every API and version; sampled once, as making one takes longer than reading a hundred. */
-const requestFrames: readonly Buffer[] = apiList.flatMap((api) => {
+const requestFrames: Buffer[] = [];
+for (const api of apiList) {
   const { minVersion, maxVersion } = versionsOf(api);
-  const versions = Array.from({ length: maxVersion - minVersion + 1 }, (_, index) => minVersion + index);
-  return versions.flatMap((version) =>
-    fc.sample(messageArbitrary(api.request, version), 3).map((message) => {
+  for (let version = minVersion; version <= maxVersion; version++) {
+    for (const message of await fc.sample(messageArbitrary(api.request, version), { numRuns: 3 })) {
       // The types of a message whose API is only known at run time say nothing.
       const request = message as RequestInputOf<Api>;
-      return Buffer.concat(encodeRequest(api, version, { correlationId: 1, clientId: 'fuzz' }, request));
-    }),
-  );
-});
+      requestFrames.push(Buffer.concat(encodeRequest(api, version, { correlationId: 1, clientId: 'fuzz' }, request)));
+    }
+  }
+}
 
 const wildInteger = fc.constantFrom(0x7fffffff, -0x80000000, -1, -2, 0, 1, 0x00ffffff, 0x7fff0000);
 const mutation = fc.oneof(
@@ -87,17 +87,17 @@ function mutate(
 }
 
 describe('whatever is sent', () => {
-  it('frames of every API and version, changed anywhere, throw nothing but a KafkaError', () => {
+  it('frames of every API and version, changed anywhere, throw nothing but a KafkaError', async () => {
     const property = fc.property(
       fc.constantFrom(...requestFrames),
       fc.array(mutation, { minLength: 1, maxLength: 6 }),
       fc.boolean(),
       (frame, changes, fixLength) => survives(() => receive(mutate(frame, changes, fixLength))),
     );
-    fc.assert(property, { numRuns: isFull() ? 6000 : 1000 });
+    await fc.assert(property, { numRuns: isFull() ? 6000 : 1000 });
   });
 
-  it('noise as a body of every API and version, either direction', () => {
+  it('noise as a body of every API and version, either direction', async () => {
     const noise = fc.oneof(
       fc.uint8Array({ maxLength: 200 }),
       fc.array(fc.constantFrom(0, 1, 2, 127, 128, 255), { maxLength: 200 }).map((bytes) => Uint8Array.from(bytes)),
@@ -106,7 +106,7 @@ describe('whatever is sent', () => {
       survives(() => decodeRequest(api, version, bytes, 0));
       survives(() => decodeResponse(api, version, bytes, 0));
     });
-    fc.assert(property, { numRuns: isFull() ? 6000 : 1000 });
+    await fc.assert(property, { numRuns: isFull() ? 6000 : 1000 });
   });
 
   it('costs memory in proportion to its own bytes', () => {
@@ -126,7 +126,7 @@ describe('whatever is sent', () => {
     expect(worst).toBeLessThan(300 * bytes.length);
   });
 
-  it('record batches of every compression, changed anywhere, are refused or read, never worse', () => {
+  it('record batches of every compression, changed anywhere, are refused or read, never worse', async () => {
     const property = fc.property(
       fc.constantFrom(undefined, ...codecs),
       fc.array(mutation, { minLength: 1, maxLength: 4 }),
@@ -142,6 +142,6 @@ describe('whatever is sent', () => {
         survives(() => [...decodeRecords(batch, 0, { ...options, maxDecompressedBytes: 100_000 })]);
       },
     );
-    fc.assert(property, { numRuns: isFull() ? 2000 : 400 });
+    await fc.assert(property, { numRuns: isFull() ? 2000 : 400 });
   });
 });

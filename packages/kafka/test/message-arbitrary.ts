@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { defaultOf, isOmissible, zeroUuid } from '../src/schema/field.ts';
 import type { Field, Fields, PrimitiveType } from '../src/schema/schema.ts';
 import { inVersions } from '../src/schema/version-range.ts';

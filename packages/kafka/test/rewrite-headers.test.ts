@@ -9,7 +9,7 @@ import {
   rewriteResponseHeader,
   versionsOf,
 } from '@streambus/kafka';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { messageArbitrary } from './message-arbitrary.ts';
 
@@ -25,11 +25,11 @@ const whole = (chunks: readonly Uint8Array[]): Buffer => Buffer.concat(chunks);
 const withoutLength = (chunks: readonly Uint8Array[]): Uint8Array => whole(chunks).subarray(4);
 
 describe('rewriting headers', () => {
-  it('gives the request that the other ids would have given, for every API and version', () => {
+  it('gives the request that the other ids would have given, for every API and version', async () => {
     const cases = anyVersion.chain(([api, version]) =>
       fc.tuple(fc.constant(api), fc.constant(version), messageArbitrary(api.request, version)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(cases, int32, int32, clientId, clientId, ([api, version, body], before, after, oldId, newId) => {
         const request = (correlationId: number, id: string | null): Uint8Array[] =>
           encodeRequest(api, version, { correlationId, clientId: id }, body as never);
@@ -48,11 +48,11 @@ describe('rewriting headers', () => {
     );
   });
 
-  it('gives the response that the other correlation id would have given', () => {
+  it('gives the response that the other correlation id would have given', async () => {
     const cases = anyVersion.chain(([api, version]) =>
       fc.tuple(fc.constant(api), fc.constant(version), messageArbitrary(api.response, version)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(cases, int32, int32, ([api, version, body], before, after) => {
         const frame = withoutLength(encodeResponse(api, version, before, body as never));
         expect(readCorrelationId(frame)).toBe(before);

@@ -13,7 +13,7 @@ import {
 import type { Disk } from '@streambus/runtime';
 import { seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom, type DiskLoss, type SeededRandom } from '@streambus/runtime/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bytesOf, createBench, diskOfOneLife, frame, readAll } from './support/test-log.ts';
 
@@ -506,14 +506,14 @@ const numRuns = seedCount(10, 1000);
 
 describe('the log against an array', () => {
   it('holds through any row of operations, crashes and losses of power', async () => {
-    await fc.assert(
-      fc.asyncProperty(fc.nat(), fc.array(fc.constantFrom(...names), { minLength: 5, maxLength: 60 }), play),
-      { numRuns, examples: [truncatedToItsCheckpoint] },
-    );
+    await fc.assert(fc.property(fc.nat(), fc.array(fc.constantFrom(...names), { minLength: 5, maxLength: 60 }), play), {
+      numRuns,
+      examples: [truncatedToItsCheckpoint],
+    });
   });
 
   it('holds through a loss of power after processes were killed', async () => {
-    await fc.assert(fc.asyncProperty(fc.noShrink(fc.nat()), playKills), {
+    await fc.assert(fc.property(fc.noShrink(fc.nat()), playKills), {
       numRuns,
       examples: [[retainedBeforeAnUndoneTruncation], [rewrittenBeforeAnUndoneTruncation]],
     });

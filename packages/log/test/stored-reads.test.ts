@@ -33,7 +33,7 @@ async function bytesIn({ chunks, stored }: LogRead): Promise<Uint8Array> {
 async function sendAll(log: Log, fromOffset = log.startOffset): Promise<{ bytes: Uint8Array; storedBytes: number }> {
   const pieces: Uint8Array[] = [];
   let storedBytes = 0;
-  for (let next = fromOffset; next < log.endOffset; ) {
+  for (let next = fromOffset; next < log.endOffset;) {
     const read = await log.read({ fromOffset: next, maxBytes, verify: true, toSend: true, readAhead: true });
     expect(read.sizeBytes).toBeLessThanOrEqual(maxBytes);
     pieces.push(await bytesIn(read));

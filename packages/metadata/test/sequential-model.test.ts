@@ -14,7 +14,7 @@ import {
 import { randomCommand } from '@streambus/metadata/testing';
 import { seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { expectSame } from './cluster.ts';
 import { plainResult, plainState, SequentialModel } from './model/sequential-model.ts';
@@ -42,9 +42,9 @@ function replay(state: MetadataState, commands: readonly MetadataCommand[]): Met
 }
 
 describe('the state machine beside a model that copies everything and is never clever', () => {
-  it('gives the same responses and the same states, whatever the commands', () => {
+  it('gives the same responses and the same states, whatever the commands', async () => {
     const refused = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const model = new SequentialModel();
         let state = emptyState();
@@ -84,8 +84,8 @@ describe('the state machine beside a model that copies everything and is never c
 });
 
 describe('a replica', () => {
-  it('that takes a snapshot at any point, and the commands after it, is where the others are', () => {
-    fc.assert(
+  it('that takes a snapshot at any point, and the commands after it, is where the others are', async () => {
+    await fc.assert(
       fc.property(seeds, fc.integer({ min: 0, max: 100 }), (seed, at) => {
         const commands = randomCommands(seed, 100);
         const machine = createMetadataStateMachine();
@@ -99,8 +99,8 @@ describe('a replica', () => {
     );
   });
 
-  it('hears, in deltas alone, everything that the state says', () => {
-    fc.assert(
+  it('hears, in deltas alone, everything that the state says', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const machine = createMetadataStateMachine();
         const partitions = new Map<string, unknown>();
@@ -131,8 +131,8 @@ describe('a replica', () => {
 });
 
 describe('a batch', () => {
-  it('does what its commands do one after the other, but in one version, or nothing at all', () => {
-    fc.assert(
+  it('does what its commands do one after the other, but in one version, or nothing at all', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const singles = randomCommands(seed, 80).flatMap((command): readonly SingleCommand[] =>
           command.kind === 'batch' ? [] : [command],

@@ -2,8 +2,7 @@ import { isObject } from '@streambus/runtime';
 
 /** A statement that begins or ends a transaction or a savepoint. Equal names stand for the same savepoint. */
 export type Control =
-  | { readonly kind: 'transaction' }
-  | { readonly kind: 'savepoint' | 'release' | 'rollbackTo'; readonly name: string };
+  { readonly kind: 'transaction' } | { readonly kind: 'savepoint' | 'release' | 'rollbackTo'; readonly name: string };
 
 const commentsAndLiterals =
   /--.*|\/\*[\s\S]*?\*\/|\be'(?:[^'\\]|\\[\s\S])*'|'[^']*'|(?:"[^"]*")+|(\$(?!\d)\w*\$)[\s\S]*?\1/gi;

@@ -95,7 +95,7 @@ describe('a leader with a task of whileLeader', () => {
       void whileLeader(cluster.node(id), async ({ signal }) => {
         busy.add(id);
         const { clock } = cluster;
-        for (const endMs = clock.monotonicMs() + 60_000; clock.monotonicMs() < endMs && !signal.aborted; ) {
+        for (const endMs = clock.monotonicMs() + 60_000; clock.monotonicMs() < endMs && !signal.aborted;) {
           const stepMs = stall(clock.monotonicMs());
           cluster.spend(id, stepMs);
           await delay(clock, stepMs || 10);

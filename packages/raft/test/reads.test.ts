@@ -80,7 +80,7 @@ describe('section 6.4: reads without a log entry', () => {
     const old = cluster.elect(1);
     cluster.node(2).raft.readIndex(context('earlier'));
     const received: Message[] = [];
-    for (cluster.process(2); cluster.inFlight.length > 0; ) {
+    for (cluster.process(2); cluster.inFlight.length > 0;) {
       received.push(...cluster.inFlight.slice(0, 1).filter(({ to }) => to === old.id));
       cluster.deliver();
       for (const { id } of cluster.nodes) cluster.process(id);

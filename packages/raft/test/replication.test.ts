@@ -159,7 +159,7 @@ describe('section 3.6.2: entries of earlier terms', () => {
     }
     cluster.node(1).raft.campaign();
     // Everything but the acknowledgement of the leader's own entry: a majority has the old one.
-    for (let acted = true; acted; ) {
+    for (let acted = true; acted;) {
       acted = false;
       for (const { id, raft } of cluster.nodes) {
         if (raft.hasReady()) acted = true;

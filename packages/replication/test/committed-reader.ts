@@ -20,8 +20,7 @@ export interface SentTransaction {
 
 /** What was written at one offset. */
 export type Sent =
-  | (SentRecord & { readonly kind: 'record'; readonly transaction?: SentTransaction })
-  | { readonly kind: 'marker' };
+  (SentRecord & { readonly kind: 'record'; readonly transaction?: SentTransaction }) | { readonly kind: 'marker' };
 
 /** The latest value of each key, from the records below an offset that are not part of an aborted transaction. */
 function committedMap(sent: readonly Sent[], endOffset: number): Map<string, string> {

@@ -63,7 +63,7 @@ async function createTarget() {
     },
     async recordsOfKey(replica: Partition) {
       const found: { isTombstone: boolean; timestamp: number }[] = [];
-      for (let fromOffset = 0; fromOffset < replica.highWatermark; ) {
+      for (let fromOffset = 0; fromOffset < replica.highWatermark;) {
         const read = await clock.until(Promise.resolve(replica.read({ fromOffset, maxBytes: 1e6, minOneBatch: true })));
         const bytes = Buffer.concat(read.chunks);
         for (let at = 0; at < bytes.length; at = nextBatch(bytes, at))

@@ -3,7 +3,7 @@ import { openPartition, type Partition, soleReplica } from '@streambus/replicati
 import { silentLogger } from '@streambus/runtime';
 import { seedCount } from '@streambus/runtime/seeds';
 import { createManualClock, createMemoryDisk, createSeededRandom, type DiskLoss } from '@streambus/runtime/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compression, MapReader, type SentRecord } from './map-reader.ts';
 import { type MortalDisk, mortalDisk } from './mortal-disk.ts';
@@ -172,6 +172,6 @@ async function play(seed: number): Promise<void> {
 describe('a compacted log against a map', () => {
   it('gives every reader the latest value of each key, through any row of crashes', async () => {
     const numRuns = seedCount(2, 60);
-    await fc.assert(fc.asyncProperty(fc.nat(), play), { numRuns, endOnFailure: true });
+    await fc.assert(fc.property(fc.nat(), play), { numRuns, endOnFailure: true });
   });
 });

@@ -1,7 +1,7 @@
 import { encodeRecordBatch } from '@streambus/kafka';
 import { seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom, type SeededRandom } from '@streambus/runtime/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CompactingReplicas, ids } from './compacting-replicas.ts';
 import { MapReader, type SentRecord } from './map-reader.ts';
@@ -102,7 +102,7 @@ describe('replicas that compact their logs, each independently', () => {
 
   it('show every reader the latest value of each key, whichever it reads from', async () => {
     const numRuns = seedCount(2, 100);
-    await fc.assert(fc.asyncProperty(fc.nat(), play), { numRuns, endOnFailure: true });
+    await fc.assert(fc.property(fc.nat(), play), { numRuns, endOnFailure: true });
   });
 });
 

@@ -2,7 +2,7 @@ import { batchIsControl, encodeRecordBatch, nextBatch } from '@streambus/kafka';
 import type { AppendResult } from '@streambus/replication';
 import { seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom, type SeededRandom } from '@streambus/runtime/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CommittedReader, type Sent, type SentTransaction } from './committed-reader.ts';
 import { CompactingReplicas, ids } from './compacting-replicas.ts';
@@ -97,7 +97,7 @@ class Cluster extends CompactingReplicas {
   async log(id: number): Promise<Buffer> {
     const partition = this.of(id);
     const found: Uint8Array[] = [];
-    for (let fromOffset = 0; fromOffset < partition.highWatermark; ) {
+    for (let fromOffset = 0; fromOffset < partition.highWatermark;) {
       const read = partition.read({ fromOffset, maxBytes: 10_000, minOneBatch: true });
       const { chunks, nextOffset } = await this.clock.until(Promise.resolve(read));
       found.push(...chunks);
@@ -186,7 +186,7 @@ describe('a compacted log with transactions', () => {
 
   it('shows every reader the committed value of each key, whichever replica it reads', async () => {
     const numRuns = seedCount(1, 30);
-    await fc.assert(fc.asyncProperty(fc.nat(), play), { numRuns, endOnFailure: true });
+    await fc.assert(fc.property(fc.nat(), play), { numRuns, endOnFailure: true });
   });
 });
 

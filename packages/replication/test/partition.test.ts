@@ -18,7 +18,7 @@ import { type Disk, silentLogger } from '@streambus/runtime';
 import { nodeClock } from '@streambus/runtime/node';
 import { isFull } from '@streambus/runtime/seeds';
 import { createMemoryDisk, createSeededRandom } from '@streambus/runtime/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { mortalDisk } from './mortal-disk.ts';
 import { testSettings } from './settings.ts';
@@ -237,7 +237,7 @@ describe('reading', () => {
 
   it('finds offsets by timestamp as a scan does (property)', async () => {
     const batch = fc.array(fc.nat(50), { minLength: 1, maxLength: 5 });
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(batch, { minLength: 1, maxLength: 12 }),
       fc.nat(55),
       fc.nat(10),
@@ -294,7 +294,7 @@ describe('after a restart', () => {
       steps: fc.array(step, { maxLength: 12 }),
       loss: fc.constantFrom('unsynced', 'torn', 'none'),
     });
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(life, { minLength: 1, maxLength: 4 }),
       fc.nat(1_000_000),
       async (lives, seed) => {

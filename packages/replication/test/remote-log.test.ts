@@ -100,7 +100,7 @@ async function fetch(partition: Partition, fetchOffset: number, reader = consume
 
 async function readAll(partition: Partition): Promise<readonly number[]> {
   const found: number[] = [];
-  for (let offset = partition.earliestOffset; offset < partition.highWatermark; ) {
+  for (let offset = partition.earliestOffset; offset < partition.highWatermark;) {
     const response = await fetch(partition, offset);
     if (response.kind !== 'records') throw new Error(JSON.stringify(response));
     for (const chunk of response.chunks) {

@@ -85,7 +85,7 @@ export function createReplicas(): Replicas {
       return partition;
     },
     async catchUp(leader, follower, brokerId) {
-      for (let outcome = await replicate(leader, follower, brokerId); outcome.kind !== 'unchanged'; ) {
+      for (let outcome = await replicate(leader, follower, brokerId); outcome.kind !== 'unchanged';) {
         outcome = await replicate(leader, follower, brokerId);
       }
     },

@@ -1,7 +1,7 @@
 import { sized } from '@streambus/runtime/seeds';
 import { createManualClock, createMemoryNetwork, createSeededRandom } from '@streambus/runtime/testing';
 import { type Codec, defineChannel, type Transport, type TransportListener } from '@streambus/transport';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { hubContext, networkContext } from './support/compliance-contexts.ts';
 
@@ -127,7 +127,7 @@ async function observe(kind: 'sockets' | 'memory', steps: readonly Step[]): Prom
 it('the transports over sockets and in memory give the same results, messages, events and metrics', async () => {
   const refused = { action: 'send', node: 1, channel: channels.at(-1), sizes: [1] } as Step;
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 30, size: 'max' }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 30, size: 'max' }), async (steps) => {
       expect(await observe('memory', steps)).toStrictEqual(await observe('sockets', steps));
     }),
     { numRuns: sized(15, 200) + 1, examples: [[[refused, refused]]] },

@@ -54,7 +54,7 @@ async function reconnect(proxy: TcpProxy, one: TlsNode, two: TlsNode): Promise<v
 
 /** Sends numbers until all are queued. */
 async function pump(from: TlsNode, to: number, count: number, onTurn: (sent: number) => void): Promise<void> {
-  for (let sent = 0; sent < count; ) {
+  for (let sent = 0; sent < count;) {
     for (let burst = 0; burst < 20 && sent < count; burst++) {
       const result = from.transport.send(to, notes, { text: String(sent) });
       if (result !== 'queued') {

@@ -37,7 +37,7 @@ const server = createServer({ noDelay: true }, (socket) => {
   let servedFrom = 0;
   socket.on('error', () => socket.destroy());
   socket.on('close', () => connections--);
-  socket.on('data', (chunk) => {
+  socket.on('data', (chunk: Buffer) => {
     const requests = count(chunk);
     if (mode === 'serve') {
       for (let request = 0; request < requests; request++) serve(socket, servedFrom, (next) => (servedFrom = next));

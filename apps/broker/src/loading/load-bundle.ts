@@ -125,7 +125,7 @@ function readScript(path: string): { readonly text: string; readonly source: Buf
     const bytes = Buffer.allocUnsafeSlow(end + functionEnd.length);
     functionStart.copy(bytes);
     functionEnd.copy(bytes, end);
-    for (let at = functionStart.length; at < end; ) {
+    for (let at = functionStart.length; at < end;) {
       const read = readSync(file, bytes, at, end - at, null);
       if (read === 0) throw new Error(`${path} became shorter while it was read`);
       at += read;

@@ -67,7 +67,7 @@ export async function startWatchedBroker(): Promise<WatchedBroker> {
         isDone = true;
       });
       let blockedMs = 0;
-      for (let isLast = false; !isLast; ) {
+      for (let isLast = false; !isLast;) {
         isLast = isDone;
         const sinceMs = loopMs();
         await second.call(apis.metadata, 12, { topics: [] }).catch(async (cause: unknown) => {

@@ -103,7 +103,7 @@ function valuesOf({ chunks }: RemoteBatches): string[] {
 
 async function readAll(records: RemoteRecords, fromOffset: number, endOffset: number, maxBytes = 100) {
   const values: string[] = [];
-  for (let offset = fromOffset; offset < endOffset; ) {
+  for (let offset = fromOffset; offset < endOffset;) {
     const found = await records.read({ ...whole, fromOffset: offset, endOffset, localOffset: endOffset, maxBytes });
     if (found === undefined) continue;
     expect(found.nextOffset).toBeGreaterThan(offset);

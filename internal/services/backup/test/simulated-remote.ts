@@ -190,7 +190,7 @@ export class SimulatedRemote {
       const isKept = endOf(bytes) > this.#deletedOffset && this.#nowMs - atMs < (settings.retentionMs ?? 0);
       if (isKept && Math.max(first, this.#deletedOffset) < start) say(`${first} is gone too early`);
     }
-    for (let offset = start; offset < end; ) {
+    for (let offset = start; offset < end;) {
       const read = await partition.read({
         fromOffset: offset,
         maxBytes: 1 + this.#random.below(2000),
@@ -198,7 +198,7 @@ export class SimulatedRemote {
       });
       const bytes = Buffer.concat(read.chunks);
       if (bytes.length === 0) return [...problems, `broker ${id}: nothing at ${offset} of ${start} to ${end}`];
-      for (let at = 0; at < bytes.length; ) {
+      for (let at = 0; at < bytes.length;) {
         const next = nextBatch(bytes, at);
         const first = batchBaseOffset(bytes, at);
         if (first > offset) say(`${offset} to ${first} is missing`);

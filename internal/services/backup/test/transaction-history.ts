@@ -48,7 +48,7 @@ export class TransactionHistory {
     this.#isUpgraded = isUpgraded;
     const spread = [0, 50, 2000][draw(3)] ?? 0;
     this.#skews = this.logs.map(() => [0, spread, draw(spread + 1)][draw(3)] ?? 0);
-    for (let sinceMs = 0; this.#errors.length < clockChanges; ) {
+    for (let sinceMs = 0; this.#errors.length < clockChanges;) {
       sinceMs += draw(this.#errors.length === 0 ? 7000 : 3000);
       const sizeMs = draw([1, 1, 500, 5000, 50_000, 500_000, 7_200_000][draw(7)] ?? 1);
       this.#errors.push({ sinceMs, errorMs: draw(2) === 0 ? sizeMs : -sizeMs });
@@ -82,7 +82,7 @@ export class TransactionHistory {
     const idle = { ...ids, transactionVersion, timeoutMs: 60_000, partitions: new Map(), startedMs: -1 };
     this.#nowMs = 0;
     this.#store({ ...idle, state: 'Empty', producerEpoch: 0 });
-    for (let producerEpoch = 0; this.#nowMs < 10_000 && this.#draw(30) > 0; ) {
+    for (let producerEpoch = 0; this.#nowMs < 10_000 && this.#draw(30) > 0;) {
       producerEpoch = this.#transact({ ...idle, producerEpoch, startedMs: this.clock(coordinator) });
       if (this.#draw(12) === 0) this.#store({ ...idle, state: 'Empty', producerEpoch: ++producerEpoch });
     }

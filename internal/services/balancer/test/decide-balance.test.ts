@@ -1,5 +1,5 @@
 import { isFull } from '@streambus/runtime/seeds';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { SimulatedCluster } from './simulated-cluster.ts';
 
@@ -209,8 +209,8 @@ describe('whatever the cluster looks like', () => {
     }),
   );
 
-  it('the moves end, none is undone, and racks and machines stay as separate', () => {
-    fc.assert(
+  it('the moves end, none is undone, and racks and machines stay as separate', async () => {
+    await fc.assert(
       fc.property(clusters, ({ brokers, shared, topics, sizes, rates, leaving }) => {
         const described = brokers.map((rack, index) => ({
           brokerId: index + 1,

@@ -26,7 +26,7 @@ describe.each([
       const batch = batchOf(records, nowMs, sequence);
       sequence += records.length;
       // A producer repeats the batch until it is acknowledged.
-      for (let isDone = false, attempts = 0; !isDone; ) {
+      for (let isDone = false, attempts = 0; !isDone;) {
         const sent = world.produce(batch).catch((thrown: unknown) => {
           if (++attempts > 50) throw thrown;
           return false;

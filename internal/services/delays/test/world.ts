@@ -235,7 +235,7 @@ export async function createWorld(
     async read(): Promise<ReadRecord[]> {
       const found: ReadRecord[] = [];
       const decoder = new TextDecoder();
-      for (let fromOffset = jobs.logStartOffset; fromOffset < jobs.highWatermark; ) {
+      for (let fromOffset = jobs.logStartOffset; fromOffset < jobs.highWatermark;) {
         const { chunks, nextOffset } = await jobs.read({ fromOffset, maxBytes: 1_000_000, minOneBatch: true });
         for (const chunk of chunks) {
           for (let at = 0; at < chunk.length; at = nextBatch(chunk, at)) {

@@ -15,7 +15,7 @@ async function addInTurn(world: World, count: number): Promise<void> {
 /** Completes each job at once. @returns the pending result of the last one, which resolves with its error code */
 async function work(world: World, count: number): Promise<{ last: Promise<string | undefined> }> {
   let last: Promise<string | undefined> = Promise.resolve(undefined);
-  for (let left = count; left > 0; ) {
+  for (let left = count; left > 0;) {
     if (!(await world.share()).hasRecords) await world.waitForJobs(5000);
     const jobs = await world.fetch('worker', 10);
     for (const job of jobs) last = job.acknowledge(accept).catch(({ code }) => code);

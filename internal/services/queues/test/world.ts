@@ -290,7 +290,7 @@ export async function createWorld(
     async list(): Promise<ListedJob[]> {
       const all: ListedJob[] = [];
       for (const state of jobStates) {
-        for (let fromOffset = 0; fromOffset >= 0; ) {
+        for (let fromOffset = 0; fromOffset >= 0;) {
           const { jobs = [], nextOffset = -1 }: QueueResult = await request('list', { state, fromOffset });
           for (const { value, origin, attempts, timeMs, failure } of jobs) {
             const error = failure.length === 0 ? undefined : JSON.parse(text(failure)).message;

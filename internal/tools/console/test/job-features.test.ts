@@ -101,7 +101,7 @@ it('lists the delayed jobs of all partitions by due time, also those that are du
   const times = Array.from({ length: 40 }, (_, index) => startMs + (index < 20 ? 5 : (index * 7) % 11));
   await Promise.all(times.map((runAt, index) => mails.add('', { id: `job-${index}`, runAt })));
   const jobs: JobSummary[] = [];
-  for (let after: string | null | undefined; after !== null; ) {
+  for (let after: string | null | undefined; after !== null;) {
     const query = { state: 'delayed', order: 'due', limit: 2, ...(after && { after }) } as const;
     const page: JobPage = await callApi(test.broker, queues.jobs, { names, query });
     jobs.push(...page.jobs);

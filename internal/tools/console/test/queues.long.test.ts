@@ -87,7 +87,7 @@ it('lists the failed jobs of all partitions newest first, and finds text in thei
     .toMatchObject({ counts: { failed: 30 }, completed: 1, workers: [{ host: '127.0.0.1' }] });
   async function find(search: string) {
     const jobs = [];
-    for (let after: string | null | undefined; after !== null; ) {
+    for (let after: string | null | undefined; after !== null;) {
       const query = { state: 'failed', search, limit: 4, ...(after && { after }) } as const;
       const page: JobPage = await callApi(test.broker, queues.jobs, { names, query });
       jobs.push(...page.jobs);

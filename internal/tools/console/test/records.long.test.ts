@@ -1,7 +1,7 @@
 import { apiRoutes, type RouteTypes } from '@streambus/console';
 import { apis, type CompressionType, createCompression, encodeRecordBatch } from '@streambus/kafka';
 import { createTopic, errorName, fresh, given, produce, produceValues, useBroker } from '@streambus-testing/broker';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { callApi, waiting } from './console-client.ts';
 
@@ -20,7 +20,7 @@ function search(topic: string, body: Search = {}): Promise<Page> {
 /** Reads page after page until the end. */
 async function readAll(topic: string, body: Search): Promise<Page['records']> {
   const found: Page['records'] = [];
-  for (let from = body.from; ; ) {
+  for (let from = body.from; ;) {
     const page = await search(topic, { ...body, ...(from !== undefined && { from }) });
     expect(page.records.length).toBeLessThanOrEqual(body.limit ?? 50);
     found.push(...page.records);
@@ -54,7 +54,7 @@ describe('records in the console', () => {
     }
     const page = fc.record({ isForward: fc.boolean(), limit: fc.integer({ min: 1, max: 200 }) });
     await fc.assert(
-      fc.asyncProperty(page, async ({ isForward, limit }) => {
+      fc.property(page, async ({ isForward, limit }) => {
         const found = await readAll(topic, { from: isForward ? 'oldest' : 'newest', limit });
         expect(found.map(placeOf)).toEqual(isForward ? places : places.toReversed());
       }),

@@ -12,9 +12,7 @@ import { withRetries } from './with-retries.ts';
 
 /** A resource that has settings. The broker `'all'` has the settings that were changed for the whole cluster. */
 export type ConfigResource =
-  | { readonly topic: TopicRef }
-  | { readonly broker: number | 'all' }
-  | { readonly group: string };
+  { readonly topic: TopicRef } | { readonly broker: number | 'all' } | { readonly group: string };
 
 export type ConfigChanges = Readonly<Record<string, string | number | boolean | undefined>>;
 

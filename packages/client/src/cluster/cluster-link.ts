@@ -23,10 +23,7 @@ import { withoutStaleIds } from './stale-topic-ids.ts';
 
 /** The broker that a request is for. */
 export type Target =
-  | 'any'
-  | 'controller'
-  | { readonly broker: number }
-  | { readonly coordinator: CoordinatorType; readonly key: string };
+  'any' | 'controller' | { readonly broker: number } | { readonly coordinator: CoordinatorType; readonly key: string };
 
 export interface CallOptions extends CallLimits {
   /** Default `requests`. */

@@ -98,7 +98,7 @@ class BulkSend<Item> implements Receipt {
   }
 
   async #takeArray(records: readonly (Item | PromiseLike<Item>)[]): Promise<void> {
-    for (let index = this.#takeReady(records, 0); index < records.length && !this.#isOver; ) {
+    for (let index = this.#takeReady(records, 0); index < records.length && !this.#isOver;) {
       const record = records[index] as Item | PromiseLike<Item>;
       if (isThenable(record) && this.#mayContinue) {
         this.#take(await record);

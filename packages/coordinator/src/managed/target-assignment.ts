@@ -106,7 +106,7 @@ export function outdateAssignment({ assigning }: Group): void {
 }
 
 function doStep(turn: Turn, group: Group, assigning: RunningAssignment, records: OffsetsRecord[]): void {
-  for (let size = 0; size < assigning.stepSize; ) {
+  for (let size = 0; size < assigning.stepSize;) {
     const { done, value } = assigning.steps.next();
     if (done === true) {
       group.assigning = undefined;

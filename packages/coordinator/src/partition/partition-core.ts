@@ -214,7 +214,7 @@ export class PartitionCore {
   advance(moment: Moment): Effect[] {
     return this.#run(moment, (turn) => {
       const { deadlines } = this.#state;
-      for (let event = deadlines.takeDue(moment.monotonicMs); event !== undefined; ) {
+      for (let event = deadlines.takeDue(moment.monotonicMs); event !== undefined;) {
         onDeadline(turn, event);
         event = deadlines.takeDue(moment.monotonicMs);
       }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Deadline, Deadlines } from './deadlines.ts';
 
@@ -15,8 +15,8 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 
 describe('deadlines', () => {
-  it('fall due as those of a plain list that is searched each time', () => {
-    fc.assert(
+  it('fall due as those of a plain list that is searched each time', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 400 }), (steps) => {
         const queue = new Deadlines<number>();
         const deadlines = Array.from({ length: 20 }, (_, index) => new Deadline(index));

@@ -66,7 +66,7 @@ class DecoderSource {
   struct(fields: Fields): string {
     const values = new Map<string, string>();
     const inline = Object.entries(fields).filter(([, field]) => isInline(field, this.#version));
-    for (let index = 0; index < inline.length; ) {
+    for (let index = 0; index < inline.length;) {
       const run = fixedRun(inline, index);
       if (run.length > 0) {
         this.#fixedRun(run, values);

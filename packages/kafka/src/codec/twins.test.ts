@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { isFull, seedCount } from '@streambus/runtime/seeds';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { asDecoded, messageArbitrary, withPlainBytes } from '../../test/message-arbitrary.ts';
 import { consumerProtocolAssignment, consumerProtocolSubscription } from '../apis/consumer-protocol.ts';
@@ -75,7 +75,7 @@ const cases: [name: string, layouts: Layout[]][] = [
 ];
 
 describe('compiled codecs and their plain twins, in both directions', () => {
-  it.each(cases)('%s: write the same bytes, and both read back what was written', (_, layouts) => {
+  it.each(cases)('%s: write the same bytes, and both read back what was written', async (_, layouts) => {
     for (const layout of layouts) {
       const [fast, plain] = [compiledEncoder(layout), plainEncoder(layout)];
       const [fastDecode, plainDecode] = [compiledDecoder(layout), plainDecoder(layout)];
@@ -91,11 +91,11 @@ describe('compiled codecs and their plain twins, in both directions', () => {
         expect(outcome(fastDecode, bytes, 2)).toEqual(outcome(plainDecode, bytes, 2));
         expect(outcome(steppingDecode, bytes)).toEqual(ours);
       });
-      fc.assert(property, { numRuns: runs });
+      await fc.assert(property, { numRuns: runs });
     }
   });
 
-  it.each(cases)('%s: agree on bytes that were changed, cut off or added to', (_, layouts) => {
+  it.each(cases)('%s: agree on bytes that were changed, cut off or added to', async (_, layouts) => {
     for (const layout of layouts) {
       const [fastDecode, plainDecode] = [compiledDecoder(layout), plainDecoder(layout)];
       const encode = plainEncoder(layout);
@@ -109,11 +109,11 @@ describe('compiled codecs and their plain twins, in both directions', () => {
           if (!isDeepStrictEqual(ours, twin)) expect(ours).toEqual(twin);
         },
       );
-      fc.assert(property, { numRuns: 2 * runs });
+      await fc.assert(property, { numRuns: 2 * runs });
     }
   });
 
-  it.each(cases)('%s: agree on values that are not of their field’s type', (_, layouts) => {
+  it.each(cases)('%s: agree on values that are not of their field’s type', async (_, layouts) => {
     for (const layout of layouts) {
       const [fast, plain] = [compiledEncoder(layout), plainEncoder(layout)];
       const wrong = fc.constantFrom(
@@ -139,7 +139,7 @@ describe('compiled codecs and their plain twins, in both directions', () => {
           expect(encodedOrRefused(fast, broken)).toEqual(encodedOrRefused(plain, broken));
         },
       );
-      fc.assert(property, { numRuns: runs });
+      await fc.assert(property, { numRuns: runs });
     }
   });
 });

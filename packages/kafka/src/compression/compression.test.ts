@@ -1,5 +1,5 @@
 import { gzipSync, zstdCompressSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compressSync } from 'snappy';
 import { describe, expect, it } from 'vitest';
 import { codeOf } from '../../test/code-of.ts';
@@ -25,7 +25,7 @@ describe('compression', () => {
     const property = fc.property(fc.uint8Array({ maxLength: 2000 }), (bytes) => {
       expect(Buffer.compare(codec.decompress(codec.compress(bytes), 4000), bytes)).toBe(0);
     });
-    fc.assert(property, { numRuns: 50 });
+    await fc.assert(property, { numRuns: 50 });
     expect(Buffer.compare(codec.decompress(codec.compress(zeros), zeros.length), zeros)).toBe(0);
   });
 
@@ -46,7 +46,7 @@ describe('compression', () => {
         /^(KAFKA_|nothing)/,
       );
     });
-    fc.assert(property, { numRuns: 60 });
+    await fc.assert(property, { numRuns: 60 });
     expect(codeOf(() => codec.decompress(Buffer.from('this is no compressed text'), 1000))).toBe(
       'KAFKA_COMPRESSION_FAILED',
     );
@@ -93,6 +93,6 @@ describe('compression', () => {
         expect(lz4DecompressedBytes(frame, Number.MAX_SAFE_INTEGER)).toBe(text.length);
       },
     );
-    fc.assert(property, { numRuns: 60 });
+    await fc.assert(property, { numRuns: 60 });
   });
 });

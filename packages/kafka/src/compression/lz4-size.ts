@@ -44,7 +44,7 @@ export function lz4DecompressedBytes(frame: Uint8Array, enough: number): number 
 /** Adds up the lengths of the literals and matches of a block (LZ4 block format, "Compressed block format"). */
 function blockDecompressedBytes(bytes: Uint8Array, start: number, end: number): number {
   let total = 0;
-  for (let at = start; at < end; ) {
+  for (let at = start; at < end;) {
     const token = bytes[at++] ?? 0;
     let literals = token >>> 4;
     if (literals === 15) {

@@ -16,7 +16,7 @@ type OnMatch = (at: number, distance: number, length: number) => void;
 export function findMatches(bytes: Uint8Array, lastStart: number, end: number, onMatch: OnMatch): void {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const positions = new Int32Array(1 << hashBits);
-  for (let at = 0; at <= lastStart; ) {
+  for (let at = 0; at <= lastStart;) {
     const word = view.getInt32(at, true);
     const slot = Math.imul(word, 0x9e3779b1) >>> (32 - hashBits);
     const earlier = positions[slot] ?? 0;

@@ -1,5 +1,5 @@
 import { isFull } from '@streambus/runtime/seeds';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compressFrameSync, decompressFrameSync } from 'lz4-napi';
 import { compressSync, uncompressSync } from 'snappy';
 import { describe, expect, it } from 'vitest';
@@ -37,19 +37,19 @@ const codecs = [
 ];
 
 describe.each(codecs)('$name in JavaScript', ({ compress, decompress, sizeOf, nativeCompress, nativeDecompress }) => {
-  it('writes what the native library reads, and reads what it writes', () => {
+  it('writes what the native library reads, and reads what it writes', async () => {
     const property = fc.property(contents, (bytes) => {
       expect(bytes.equals(nativeDecompress(Buffer.from(compress(bytes))))).toBe(true);
       expect(bytes.equals(decompress(nativeCompress(bytes)))).toBe(true);
     });
-    fc.assert(property, { numRuns: isFull() ? 200 : 40 });
+    await fc.assert(property, { numRuns: isFull() ? 200 : 40 });
   });
 
   it('compresses repetitions', () => {
     expect(compress(Buffer.from('{"status":"paid"}'.repeat(10_000))).length).toBeLessThan(10_000);
   });
 
-  it('refuses damaged input, or reads it as the native library does', () => {
+  it('refuses damaged input, or reads it as the native library does', async () => {
     const property = fc.property(contents, fc.nat(), fc.nat(255), fc.boolean(), (bytes, place, value, isCut) => {
       const whole = nativeCompress(bytes);
       const damaged = isCut ? whole.subarray(0, place % whole.length) : whole;
@@ -64,7 +64,7 @@ describe.each(codecs)('$name in JavaScript', ({ compress, decompress, sizeOf, na
       }
       expect(nativeDecompress(damaged).equals(read)).toBe(true);
     });
-    fc.assert(property, { numRuns: isFull() ? 1000 : 200 });
+    await fc.assert(property, { numRuns: isFull() ? 1000 : 200 });
   });
 });
 

@@ -59,7 +59,7 @@ export function snappyDecompress(blocks: SnappyBlocks, bytes: Uint8Array, maxByt
 }
 
 function* blocksIn(bytes: Uint8Array): Generator<Uint8Array> {
-  for (let at = header.length; at < bytes.length; ) {
+  for (let at = header.length; at < bytes.length;) {
     if (bytes.length - at < 4) notCompressed('snappy', 'the length of a block is cut off');
     const length = readInt32(bytes, at);
     at += 4;

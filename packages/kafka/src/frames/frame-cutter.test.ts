@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { codeOf } from '../../test/code-of.ts';
 import { createFrameCutter } from './frame-cutter.ts';
@@ -14,7 +14,7 @@ function framed(...contents: Uint8Array[]): Buffer {
 }
 
 describe('frame cutter', () => {
-  it('gives the same frames however the bytes are cut into chunks', () => {
+  it('gives the same frames however the bytes are cut into chunks', async () => {
     const property = fc.property(
       fc.array(fc.uint8Array({ maxLength: 300 }), { maxLength: 6 }),
       fc.array(fc.integer({ min: 1, max: 200 }), { minLength: 1, maxLength: 50 }),
@@ -33,7 +33,7 @@ describe('frame cutter', () => {
         expect(cutter.pendingBytes).toBe(0);
       },
     );
-    fc.assert(property, { numRuns: 200 });
+    await fc.assert(property, { numRuns: 200 });
   });
 
   it('gives a view of the chunk for a frame that lies within it', () => {
@@ -83,7 +83,7 @@ describe('frame cutter', () => {
       expect(cutter.room()).toBeUndefined();
       expect(cutter.push(framed(content).subarray(0, 1004))).toEqual([]);
       const frames: Uint8Array[] = [];
-      for (let at = 1000; at < content.length; ) {
+      for (let at = 1000; at < content.length;) {
         const room = cutter.room() ?? new Uint8Array();
         const part = content.subarray(at, at + Math.min(room.length, 50_000));
         room.set(part);

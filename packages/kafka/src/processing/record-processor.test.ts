@@ -1,5 +1,5 @@
 import { nodeClock } from '@streambus/runtime/node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { createCompression } from '../compression/compression.ts';
 import { compressionTypes } from '../compression/compression-type.ts';
@@ -33,7 +33,7 @@ describe.each(compressionTypes)('records compressed by %s', (type) => {
 
   it('are found the same in a thread as at once, whatever their number and whatever is broken', async () => {
     const codec = await compression.load(type);
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.integer({ min: 1, max: records.length }),
       fc.array(fc.record({ place: fc.nat(), byte: fc.nat({ max: 255 }) }), { maxLength: 1 }),
       async (count, changes) => {
@@ -130,7 +130,7 @@ describe('threads', () => {
     const narrow = createThreadedRecordProcessor({ clock: nodeClock }, { threads: 1, maxQueuedBytes: 100_000 });
     stack.defer(() => narrow.close());
     const codec = await compression.load('lz4');
-    const noise = fc.sample(fc.uint8Array({ minLength: 30_000, maxLength: 30_000 }), { numRuns: 1, seed: 1 });
+    const noise = await fc.sample(fc.uint8Array({ minLength: 30_000, maxLength: 30_000 }), { numRuns: 1, seed: 1 });
     const batch = encodeRecordBatch(
       noise.map((value) => ({ value })),
       { codec },

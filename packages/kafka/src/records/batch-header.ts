@@ -223,7 +223,7 @@ function attributesOf(bytes: Uint8Array, at: number): number {
 /** Views of the batches in chunks that each hold whole batches. */
 export function* batchesIn(chunks: readonly Uint8Array[]): Generator<Uint8Array> {
   for (const chunk of chunks) {
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       const end = nextBatch(chunk, at);
       yield chunk.subarray(at, end);
       at = end;

@@ -1,5 +1,5 @@
 import { tableCrc32c } from '@streambus/runtime';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { crc32c } from './crc32c.ts';
 
@@ -13,13 +13,13 @@ describe('CRC-32C', () => {
     expect(crc32c(Buffer.from('123456789'))).toBe(0xe3069283);
   });
 
-  it('is the same by tables and by native code, wherever the bytes lie', () => {
+  it('is the same by tables and by native code, wherever the bytes lie', async () => {
     const property = fc.property(fc.uint8Array({ maxLength: 1200 }), fc.nat(20), (bytes, start) => {
       const from = Math.min(start, bytes.length);
       expect(tableCrc32c(bytes, from, bytes.length)).toBe(crc32c(bytes, from));
       const padded = Buffer.concat([bytes, Buffer.alloc(400)]);
       expect(crc32c(padded, from)).toBe(tableCrc32c(padded, from, padded.length));
     });
-    fc.assert(property, { numRuns: 100 });
+    await fc.assert(property, { numRuns: 100 });
   });
 });

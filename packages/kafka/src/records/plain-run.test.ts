@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeRecordBatch, type RecordInput } from './encode-batch.ts';
 import { type PlainRun, readPlainRun } from './plain-run.ts';
@@ -35,7 +35,7 @@ function carefulRun(section: Uint8Array, requireKeys: boolean): PlainRun {
 }
 
 describe('the fast walk over records', () => {
-  it('finds what the careful one finds as far as it comes, whatever the bytes are', () => {
+  it('finds what the careful one finds as far as it comes, whatever the bytes are', async () => {
     const property = fc.property(
       fc.array(records, { minLength: 1, maxLength: 200 }),
       fc.array(fc.record({ place: fc.nat(), byte: fc.nat({ max: 255 }) }), { maxLength: 3 }),
@@ -48,7 +48,7 @@ describe('the fast walk over records', () => {
         expect(carefulRun(section, requireKeys).end).toBeGreaterThanOrEqual(fast.end);
       },
     );
-    fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
   });
 
   it('takes records as they usually come, up to the largest that it knows', () => {

@@ -54,7 +54,7 @@ export async function* readBatches(
     if (size < needed) continue;
     const all = pieces.length === 1 ? chunk : Buffer.concat(pieces);
     let at = 0;
-    for (needed = neededBytes(all, at, maxBatchBytes); needed <= all.length - at; ) {
+    for (needed = neededBytes(all, at, maxBatchBytes); needed <= all.length - at;) {
       const bytes = all.subarray(at, nextBatch(all, at));
       yield { bytes, codec: await codecOf(bytes, compression) };
       at += bytes.length;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { codeOf } from '../../test/code-of.ts';
 import { writeInt32 } from '../bytes/integers.ts';
@@ -87,7 +87,7 @@ describe('record batches', () => {
       checkRecords(recordSection(batch, 0, options), inputs.length);
       expect(Array.from(decodeRecords(batch, 0, options), plain)).toEqual(expected(inputs, baseOffset));
     });
-    fc.assert(property, { numRuns: 60 });
+    await fc.assert(property, { numRuns: 60 });
   });
 
   it('keep header keys apart that resemble those of the previous record', () => {
@@ -206,13 +206,13 @@ describe('a batch is refused', () => {
   const { attributes, lastOffsetDelta, recordCount, magic, producerId, baseTimestamp, maxTimestamp } =
     header.batchPlaces;
 
-  it('when any one bit from the attributes on is flipped', () => {
+  it('when any one bit from the attributes on is flipped', async () => {
     const property = fc.property(fc.integer({ min: attributes * 8, max: valid.length * 8 - 1 }), (bit) => {
       const copy = Buffer.from(valid);
       copy[bit >> 3] = (copy[bit >> 3] ?? 0) ^ (1 << (bit & 7));
       expect(codeOf(() => validateBatch(copy, 0, limits))).toBe('KAFKA_CORRUPT_BATCH');
     });
-    fc.assert(property, { numRuns: 200 });
+    await fc.assert(property, { numRuns: 200 });
   });
 
   it('when it is cut off at any byte', () => {
@@ -338,11 +338,11 @@ describe('records are checked', () => {
     expect(codeOf(() => checkRecords(copy, 2))).toBe('KAFKA_INVALID_RECORD');
   });
 
-  it('and whatever is in their place throws nothing but a KafkaError', () => {
+  it('and whatever is in their place throws nothing but a KafkaError', async () => {
     const property = fc.property(fc.uint8Array({ maxLength: 60 }), (noise) => {
       expect(codeOf(() => checkRecords(noise, 5))).toMatch(/^KAFKA_/);
     });
-    fc.assert(property, { numRuns: 2000 });
+    await fc.assert(property, { numRuns: 2000 });
   });
 
   it('for more headers than there are bytes, before the first is looked for', () => {

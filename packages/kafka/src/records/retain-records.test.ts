@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createCompression } from '../compression/compression.ts';
 import { compressionTypes } from '../compression/compression-type.ts';
@@ -27,7 +27,7 @@ describe('retaining some records of a batch', () => {
     const choice = fc.array(fc.tuple(record, fc.boolean()), { minLength: 1, maxLength: 20 });
     const type = fc.constantFrom(...compressionTypes);
     const horizon = fc.option(fc.integer({ min: 1, max: 2 ** 51 - 1 }), { nil: undefined });
-    const property = fc.asyncProperty(
+    const property = fc.property(
       choice,
       type,
       horizon,

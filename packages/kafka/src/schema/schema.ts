@@ -16,17 +16,7 @@ export type VersionRange = `${number}` | `${number}+` | `${number}-${number}`;
  * | `records` | as `bytes` | a view when read; one view or several when written |
  */
 export type PrimitiveType =
-  | 'boolean'
-  | 'int8'
-  | 'int16'
-  | 'uint16'
-  | 'int32'
-  | 'int64'
-  | 'float64'
-  | 'uuid'
-  | 'string'
-  | 'bytes'
-  | 'records';
+  'boolean' | 'int8' | 'int16' | 'uint16' | 'int32' | 'int64' | 'float64' | 'uuid' | 'string' | 'bytes' | 'records';
 
 export interface FieldBase {
   /** The versions that have the field. */

@@ -172,7 +172,7 @@ export class PartitionReader {
     followTopic(partition, first);
     let last = first;
     let bytes = 0;
-    for (let next: FetchedBatch | undefined = first; next !== undefined; ) {
+    for (let next: FetchedBatch | undefined = first; next !== undefined;) {
       last = next;
       bytes += next.bytes?.length ?? 0;
       this.#warnOfMissing(next);

@@ -86,8 +86,7 @@ export type Broker = {
 };
 
 type WantedOffsets =
-  | { fromBeginning: boolean; fromTimestamp?: never }
-  | { fromTimestamp: number; fromBeginning?: never };
+  { fromBeginning: boolean; fromTimestamp?: never } | { fromTimestamp: number; fromBeginning?: never };
 
 /** The view of the cluster that a partition assigner receives. */
 export type Cluster = {

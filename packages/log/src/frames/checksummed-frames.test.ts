@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checksummedFramePayload, checksummedFrames, encodeChecksummedFrame } from './checksummed-frames.ts';
 import { createFrameHeader } from './frame-format.ts';
@@ -19,8 +19,8 @@ function joined(chunks: readonly Uint8Array[]): Uint8Array {
 }
 
 describe('checksummed frames', () => {
-  it('say what was put into them, and come back from any pieces', () => {
-    fc.assert(
+  it('say what was put into them, and come back from any pieces', async () => {
+    await fc.assert(
       fc.property(frames, fc.array(fc.nat(400)), (made, cuts) => {
         const bytes = joined(made.flatMap((frame) => encodeChecksummedFrame(frame).chunks));
         const edges = [0, ...cuts.map((cut) => cut % bytes.length).sort((a, b) => a - b), bytes.length];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   encodeJournalGroup,
@@ -43,8 +43,8 @@ function sizeOf({ entries }: JournalGroup): number {
   return journalGroupBytes(entries.reduce((total, entry) => total + journalEntryBytes(entry), 0));
 }
 
-it('reads back what was written', () => {
-  fc.assert(
+it('reads back what was written', async () => {
+  await fc.assert(
     fc.property(fc.array(anyGroup, { maxLength: 4 }), (groups) => {
       expect([...journalGroupsIn(fileOf(groups))]).toMatchObject(groups);
     }),
@@ -52,8 +52,8 @@ it('reads back what was written', () => {
   );
 });
 
-it('skips a damaged group, wherever it is damaged, and reads the others', () => {
-  fc.assert(
+it('skips a damaged group, wherever it is damaged, and reads the others', async () => {
+  await fc.assert(
     fc.property(anyGroup, anyGroup, anyGroup, fc.nat(), (first, damaged, last, place) => {
       const file = fileOf([first, damaged, last]);
       const usedBytes = damaged.entries.reduce((total, entry) => total + journalEntryBytes(entry), 32);

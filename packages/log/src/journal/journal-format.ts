@@ -122,7 +122,7 @@ export interface FoundGroup extends JournalGroup {
  * @param isSecret - checks the secret in the trailer. Without it, the result can include records that imitate a group.
  */
 export function* journalGroupsIn(file: Uint8Array, isSecret?: (bytes: Uint8Array) => boolean): Generator<FoundGroup> {
-  for (let position = 0; position + groupHeaderBytes <= file.length; ) {
+  for (let position = 0; position + groupHeaderBytes <= file.length;) {
     const bytes = groupBytesAt(file, position);
     const isCandidate = bytes !== undefined && (isSecret === undefined || hasTrailer(bytes, isSecret));
     const group = isCandidate ? decodeGroup(bytes) : undefined;

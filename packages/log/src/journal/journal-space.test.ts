@@ -1,16 +1,16 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type JournalPlace, JournalSpace } from './journal-space.ts';
 
 const limits = { fileBytes: 100, logsPerFile: 5 };
 
-it('never overwrites a group that a log needs', () => {
+it('never overwrites a group that a log needs', async () => {
   const anyStep = fc.oneof(
     fc.record({ kind: fc.constant('write'), log: fc.nat(9), bytes: fc.integer({ min: 1, max: 60 }) }),
     fc.record({ kind: fc.constant('failed write'), log: fc.nat(9), bytes: fc.integer({ min: 1, max: 60 }) }),
     fc.record({ kind: fc.constant('release'), log: fc.nat(9), bytes: fc.constant(0) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyStep, { maxLength: 100 }), (steps) => {
       const space = new JournalSpace<number>(limits);
       /** The groups of each file that a log needs. */

@@ -155,7 +155,7 @@ async function copyUnlessThere(disk: Disk, from: string, to: string): Promise<vo
     const target = await disk.open(unfinished, 'create');
     try {
       const piece = new Uint8Array(copiedBytes);
-      for (let at = 0; ; ) {
+      for (let at = 0; ;) {
         const length = await source.read(piece, at);
         if (length === 0) break;
         await target.write([piece.subarray(0, length)], at);

@@ -128,7 +128,7 @@ function leavesHole(fileBytes: number, entries: readonly FoundEntry[]): boolean 
 async function changesOnlyZeros(disk: Disk, path: string, entries: readonly FoundEntry[]): Promise<boolean> {
   const file = await disk.open(path, 'read');
   try {
-    for (let at = 0; at < entries.length; ) {
+    for (let at = 0; at < entries.length;) {
       const { position } = entries[at] as FoundEntry;
       const count = adjacentEntries(entries, at);
       const wanted = Buffer.concat(entries.slice(at, at + count).flatMap(({ chunks }) => chunks));
@@ -148,7 +148,7 @@ async function restoreSegment(disk: Disk, path: string, entries: readonly FoundE
   const file = await disk.open(path, 'write');
   try {
     let bytes = 0;
-    for (let at = 0; at < entries.length; ) {
+    for (let at = 0; at < entries.length;) {
       const count = adjacentEntries(entries, at);
       bytes += await writeEntries(file, entries.slice(at, at + count));
       at += count;

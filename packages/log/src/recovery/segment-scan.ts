@@ -41,7 +41,7 @@ export async function scanSegment(
   from: number,
   fileBytes: number,
 ): Promise<ScanResult> {
-  for (let repaired = -1; ; ) {
+  for (let repaired = -1; ;) {
     const result = await scanFrames(context, segment, file, repaired < 0 ? from : repaired, fileBytes);
     const place = { position: result.position, limit: fileBytes, firstOffset: segment.endOffset };
     // On a read-only disk the repair has no effect, and the scan stops at the same position again.

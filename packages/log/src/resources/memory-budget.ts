@@ -68,7 +68,7 @@ export class MemoryBudget {
   }
 
   #enforce(): void {
-    for (let use = this.#oldest; use !== undefined; ) {
+    for (let use = this.#oldest; use !== undefined;) {
       const excess = this.#usedBytes - this.#maxBytes;
       if (excess <= 0) return;
       // Shrinking removes a cache that holds nothing any more.

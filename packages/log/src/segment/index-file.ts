@@ -63,7 +63,7 @@ export function decodeIndexFiles(files: IndexBlocks): SparseIndex | undefined {
 /** The position of each entry, or undefined if a block is incomplete. */
 function entryPositions(bytes: Uint8Array, entryBytes: number): number[] | undefined {
   const positions: number[] = [];
-  for (let block = 0; block < bytes.length; ) {
+  for (let block = 0; block < bytes.length;) {
     const count = readUint32(bytes, block + 4);
     const end = block + blockHeaderBytes + count * entryBytes;
     if (end > bytes.length || readUint32(bytes, block) !== mark) return undefined;

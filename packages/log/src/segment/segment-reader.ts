@@ -79,7 +79,7 @@ export function findCut(context: LogContext, segment: Segment, offset: number): 
 
 /** Repairs an invalid frame if possible and repeats the read. */
 async function withIndex<T>(context: LogContext, segment: Segment, look: () => Promise<T>): Promise<T> {
-  for (let repaired = -1; ; ) {
+  for (let repaired = -1; ;) {
     try {
       return await withRightIndex(segment, look);
     } catch (thrown) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeIndexFiles, encodeIndexBlocks } from './index-file.ts';
 import { SparseIndex } from './sparse-index.ts';
@@ -29,8 +29,8 @@ function entriesOf(index: SparseIndex): [number, number, number][] {
 }
 
 describe('a sparse index', () => {
-  it('finds what a walk from the end finds', () => {
-    fc.assert(
+  it('finds what a walk from the end finds', async () => {
+    await fc.assert(
       fc.property(steps, fc.nat(300), fc.nat(1500), (rows, offset, timestampMs) => {
         const index = build(rows);
         const entries = entriesOf(index);
@@ -42,8 +42,8 @@ describe('a sparse index', () => {
     );
   });
 
-  it('comes back from its files, whatever the blocks', () => {
-    fc.assert(
+  it('comes back from its files, whatever the blocks', async () => {
+    await fc.assert(
       fc.property(steps, fc.nat(60), (rows, at) => {
         const index = build(rows);
         const cut = Math.min(at, index.length);

@@ -34,7 +34,7 @@ export class TailMemory {
     let chunks: Uint8Array[] | undefined;
     const end = this.#end + sizeBytes;
     for (const piece of source) {
-      for (let from = 0; from < piece.length; ) {
+      for (let from = 0; from < piece.length;) {
         const block = this.#blockFor(end - this.#end);
         const length = Math.min(piece.length - from, block.bytes.length - block.usedBytes);
         const chunk = block.bytes.subarray(block.usedBytes, block.usedBytes + length);

@@ -1,5 +1,5 @@
 import { seedCount } from '@streambus/runtime/seeds';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type PlacementBroker, placePartitions } from './placement.ts';
 
@@ -56,14 +56,14 @@ describe('placement while brokers are away', () => {
 });
 
 describe('placement on machines with several brokers', () => {
-  it('never puts two replicas on one machine, and spreads leaders and replicas over all brokers', () => {
+  it('never puts two replicas on one machine, and spreads leaders and replicas over all brokers', async () => {
     const shape = fc.record({
       machineCount: fc.integer({ min: 1, max: 5 }),
       perMachine: fc.integer({ min: 1, max: 4 }),
       replicationFactor: fc.integer({ min: 1, max: 5 }),
       rackCount: fc.integer({ min: 0, max: 3 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(shape, ({ machineCount, perMachine, replicationFactor, rackCount }) => {
         fc.pre(replicationFactor <= machineCount);
         const brokers = Array.from({ length: machineCount * perMachine }, (_, index) => {
@@ -84,8 +84,8 @@ describe('placement on machines with several brokers', () => {
 });
 
 describe('placement of one topic on an empty cluster', () => {
-  it('gives every partition distinct brokers, spreads leaders within one and replicas within two', () => {
-    fc.assert(
+  it('gives every partition distinct brokers, spreads leaders within one and replicas within two', async () => {
+    await fc.assert(
       fc.property(shapes, ({ brokerCount, partitionCount, replicationFactor }) => {
         const brokers = brokersOf(new Array(brokerCount).fill(undefined));
         const placed = placePartitions({ brokers, present: [], partitionCount, replicationFactor });
@@ -105,9 +105,9 @@ describe('placement of one topic on an empty cluster', () => {
     );
   });
 
-  it('uses as many racks for every partition as there are, and each as evenly as it can', () => {
+  it('uses as many racks for every partition as there are, and each as evenly as it can', async () => {
     const racks = fc.array(fc.constantFrom('a', 'b', 'c', undefined), { minLength: 3, maxLength: 9 });
-    fc.assert(
+    await fc.assert(
       fc.property(racks, fc.integer({ min: 1, max: 30 }), fc.integer({ min: 1, max: 3 }), (names, count, factor) => {
         const brokers = brokersOf(names);
         const rackOf = new Map(brokers.map(({ brokerId, rack }) => [brokerId, rack]));

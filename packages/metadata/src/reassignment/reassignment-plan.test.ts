@@ -1,5 +1,5 @@
 import { seedCount } from '@streambus/runtime/seeds';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type PlacementBroker, placePartitions } from '../partitions/placement.ts';
 import { planReassignment } from './reassignment-plan.ts';
@@ -77,8 +77,8 @@ function placed(
 }
 
 describe('spreading evenly', () => {
-  it('leaves no broker with two replicas more than another, neither in all nor of a topic, and nothing to plan', () => {
-    fc.assert(
+  it('leaves no broker with two replicas more than another, neither in all nor of a topic, and nothing to plan', async () => {
+    await fc.assert(
       fc.property(clusters, fc.integer({ min: 0, max: 2 }), ({ brokerCount, partitions }, joined) => {
         const brokers = brokersOf(brokerCount + joined);
         const after = carriedOut(partitions, planReassignment({ brokers, partitions, isSpread: true }));
@@ -122,8 +122,8 @@ describe('spreading evenly', () => {
     ).toBeLessThanOrEqual(1);
   });
 
-  it('gives a broker that joined its part, and moves hardly anything else', () => {
-    fc.assert(
+  it('gives a broker that joined its part, and moves hardly anything else', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 3, max: 6 }),
         fc.array(fc.tuple(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 1, max: 3 })), {
@@ -143,9 +143,9 @@ describe('spreading evenly', () => {
     );
   });
 
-  it('uses as many racks for each partition as it can', () => {
+  it('uses as many racks for each partition as it can', async () => {
     const brokers = brokersOf(6, (brokerId) => `rack ${brokerId % 3}`);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.shuffledSubarray([1, 2, 3, 4, 5, 6], { minLength: 3, maxLength: 3 }), {
           minLength: 1,
@@ -163,8 +163,8 @@ describe('spreading evenly', () => {
 });
 
 describe('moving everything off brokers', () => {
-  it('moves what they have and nothing else, to others in their place', () => {
-    fc.assert(
+  it('moves what they have and nothing else, to others in their place', async () => {
+    await fc.assert(
       fc.property(clusters, ({ brokerCount, partitions }) => {
         // As many come as go: no broker has too many replicas for that.
         const brokers = [

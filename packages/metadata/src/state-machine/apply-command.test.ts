@@ -1,6 +1,6 @@
 import { seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MetadataCommand } from '../commands/commands.ts';
 import { refusalCodes } from '../errors/errors.ts';
@@ -61,8 +61,8 @@ function textOf(state: MetadataState): string {
 }
 
 describe('any sequence of commands', () => {
-  it('keeps every invariant after every command, raises the version by one per applied one, and leaves the state before untouched', () => {
-    fc.assert(
+  it('keeps every invariant after every command, raises the version by one per applied one, and leaves the state before untouched', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         randomSteps(seed, 150, ({ before, state, answer, delta }) => {
           checkState(state);
@@ -79,8 +79,8 @@ describe('any sequence of commands', () => {
     );
   });
 
-  it('gives an equal state when it is replayed, and when it is rebuilt from its content', () => {
-    fc.assert(
+  it('gives an equal state when it is replayed, and when it is rebuilt from its content', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         const steps = randomSteps(seed, 120, () => {});
         const last = steps.at(-1)?.after ?? emptyState();
@@ -98,8 +98,8 @@ describe('any sequence of commands', () => {
     for (const [state, text] of texts) expect(textOf(state)).toBe(text);
   });
 
-  it('shares with the state before every list of partitions, and every partition, that its delta does not name', () => {
-    fc.assert(
+  it('shares with the state before every list of partitions, and every partition, that its delta does not name', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         randomSteps(seed, 100, ({ before, state, delta }) => {
           if (delta === undefined) return;
@@ -118,8 +118,8 @@ describe('any sequence of commands', () => {
     );
   });
 
-  it('says in its delta exactly what a comparison of the two states finds', () => {
-    fc.assert(
+  it('says in its delta exactly what a comparison of the two states finds', async () => {
+    await fc.assert(
       fc.property(seeds, (seed) => {
         randomSteps(seed, 100, ({ before, state, delta }) => {
           if (delta !== undefined) expect(delta).toEqual(diffStates(before, state));

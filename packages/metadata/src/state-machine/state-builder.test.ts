@@ -1,6 +1,6 @@
 import { seedCount } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { contentOf, emptyState, stateFromContent } from '../state/content.ts';
 import { diffStates, type MetadataDelta } from '../state/delta.ts';
@@ -76,8 +76,8 @@ function sound(): { readonly content: MetadataContent; readonly topic: Topic; re
 }
 
 describe('a state built of its parts', () => {
-  it('is the state whose parts they are, and was found sound on the way', () => {
-    fc.assert(
+  it('is the state whose parts they are, and was found sound on the way', async () => {
+    await fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 5 }), (seed, partitionsAtOnce) => {
         const state = randomState(seed, 150);
         const builder = createStateBuilder();
@@ -162,8 +162,8 @@ describe('a state built of its parts', () => {
 });
 
 describe('a restore', () => {
-  it('changes nothing until it is finished; then listeners hear what lies between the two states', () => {
-    fc.assert(
+  it('changes nothing until it is finished; then listeners hear what lies between the two states', async () => {
+    await fc.assert(
       fc.property(seeds, seeds, fc.integer({ min: 0, max: 80 }), (seed, other, commands) => {
         // Those of one seed have a common past, those of two do not.
         for (const [before, after] of [

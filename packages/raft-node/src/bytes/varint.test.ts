@@ -1,11 +1,11 @@
 import { uvarintBytes, writeUvarint } from '@streambus/runtime';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { VarintReader } from './varint.ts';
 
 describe('varints', () => {
-  it('round trip any row of safe integers, in the bytes that were computed', () => {
-    fc.assert(
+  it('round trip any row of safe integers, in the bytes that were computed', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.maxSafeNat()), (values) => {
         const bytes = new Uint8Array(values.reduce((sum, value) => sum + uvarintBytes(value), 0));
         let position = 0;

@@ -37,8 +37,7 @@ export type ForwardMessage =
 
 /** Messages about a membership change that has taken effect. */
 export type SettleMessage =
-  | { readonly type: 'settle'; readonly index: LogIndex }
-  | { readonly type: 'settled'; readonly index: LogIndex };
+  { readonly type: 'settle'; readonly index: LogIndex } | { readonly type: 'settled'; readonly index: LogIndex };
 
 /** Messages from the leader to a proposer. */
 export type ForwardResponse = Extract<ForwardMessage, { type: 'appended' | 'refused' }>;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   createPiece,
@@ -26,16 +26,16 @@ const transferMessage: fc.Arbitrary<Encodable> = fc.oneof(
 );
 
 describe('a message about a transfer', () => {
-  it('is read as it was written', () => {
-    fc.assert(
+  it('is read as it was written', async () => {
+    await fc.assert(
       fc.property(transferMessage, (message) => {
         expect(decodeTransfer(encodeTransfer(message))).toEqual(message);
       }),
     );
   });
 
-  it('with a piece reserves the space for it', () => {
-    fc.assert(
+  it('with a piece reserves the space for it', async () => {
+    await fc.assert(
       fc.property(number, number, fc.uint8Array(), (transfer, position, content) => {
         const { bytes, data } = createPiece(transfer, position, content.length);
         data.set(content);
@@ -54,8 +54,8 @@ describe('a message about a transfer', () => {
     expect(decodeTransfer(Uint8Array.of(...encodeTransfer({ type: 'done', transfer: 3 }), 0))).toBeUndefined();
   });
 
-  it('with any bytes is read or is none', () => {
-    fc.assert(
+  it('with any bytes is read or is none', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         decodeTransfer(bytes);
       }),

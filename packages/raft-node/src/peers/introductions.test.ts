@@ -56,7 +56,7 @@ class Pair {
 
 /** Until nobody says anything any more. */
 async function settle(pair: Pair): Promise<void> {
-  for (let said = -1; said < pair.said.length; ) {
+  for (let said = -1; said < pair.said.length;) {
     said = pair.said.length;
     await new Promise((resolve) => setImmediate(resolve));
   }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SessionId } from '../api/session.ts';
 import { SessionTable } from './session-table.ts';
@@ -134,8 +134,8 @@ function run(table: SessionTable, steps: readonly Step[], from: number): string[
 }
 
 describe('a restored session table', () => {
-  it('returns and evicts the same results, and has the same bytes', () => {
-    fc.assert(
+  it('returns and evicts the same results, and has the same bytes', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), fc.array(step, { maxLength: 40 }), (before, after) => {
         const original = new SessionTable();
         run(original, before, 1);

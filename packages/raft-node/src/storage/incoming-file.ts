@@ -98,7 +98,7 @@ export class IncomingFile implements IncomingSnapshot {
   async #recover({ isWanted, onChecked }: ReceiveOptions): Promise<boolean> {
     const sizeBytes = await this.#file.size();
     const buffer = new Uint8Array(Math.min(checkBytes, sizeBytes));
-    for (let position = 0; position < Math.min(sizeBytes, this.identity.sizeBytes); ) {
+    for (let position = 0; position < Math.min(sizeBytes, this.identity.sizeBytes);) {
       if (!isWanted()) return false;
       const length = await this.#file.read(buffer, position);
       if (length === 0 || !this.#checker.add(buffer.subarray(0, length))) break;

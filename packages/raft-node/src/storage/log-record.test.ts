@@ -1,5 +1,5 @@
 import { EntryType, logIndex, nodeId, term } from '@streambus/raft';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeLogRecord, encodeLogRecord, type LogRecord } from './log-record.ts';
 
@@ -23,8 +23,8 @@ const record: fc.Arbitrary<LogRecord> = fc
   }));
 
 describe('a log record', () => {
-  it('is read as it was written', () => {
-    fc.assert(
+  it('is read as it was written', async () => {
+    await fc.assert(
       fc.property(record, (written) => {
         const read = decodeLogRecord(encodeLogRecord(written));
         expect(read?.hardState).toEqual(written.hardState);
@@ -36,8 +36,8 @@ describe('a log record', () => {
     );
   });
 
-  it('cut anywhere is no record', () => {
-    fc.assert(
+  it('cut anywhere is no record', async () => {
+    await fc.assert(
       fc.property(record, fc.nat(), (written, seed) => {
         const bytes = encodeLogRecord(written);
         // Cut before its last field it is a record, of those that have none.

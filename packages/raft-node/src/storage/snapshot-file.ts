@@ -138,7 +138,7 @@ async function readIdentity(
 ): Promise<SnapshotIdentity> {
   const checker = new SnapshotFrameChecker();
   const buffer = new Uint8Array(Math.min(readBytes, (await file.size()) + 1));
-  for (let position = 0; ; ) {
+  for (let position = 0; ;) {
     const length = await file.read(buffer, position);
     if (!checker.add(buffer.subarray(0, length))) throw damagedSnapshot(path, checker.wholeBytes);
     position += length;

@@ -1,5 +1,5 @@
 import { createConfState, logIndex, nodeId, term } from '@streambus/raft';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { joined } from '../bytes/joined.ts';
 import { SnapshotFrameChecker, snapshotFrames } from './snapshot-frames.ts';
@@ -20,8 +20,8 @@ function snapshotOf(pieces: readonly Uint8Array[]): { bytes: Uint8Array; ends: r
 const pieces = fc.array(fc.uint8Array({ minLength: 1, maxLength: 50 }), { maxLength: 5 });
 
 describe('the frames of a snapshot', () => {
-  it('are found to be right in pieces of any size', () => {
-    fc.assert(
+  it('are found to be right in pieces of any size', async () => {
+    await fc.assert(
       fc.property(pieces, fc.array(fc.nat(400)), (state, cuts) => {
         const { bytes, ends } = snapshotOf(state);
         const edges = [...cuts.map((cut) => cut % bytes.length).sort((one, other) => one - other), bytes.length];
@@ -44,8 +44,8 @@ describe('the frames of a snapshot', () => {
     );
   });
 
-  it('can be gone on with from the last whole one', () => {
-    fc.assert(
+  it('can be gone on with from the last whole one', async () => {
+    await fc.assert(
       fc.property(pieces, fc.nat(), (state, seed) => {
         const { bytes } = snapshotOf(state);
         const [whole, checker] = [new SnapshotFrameChecker(), new SnapshotFrameChecker()];

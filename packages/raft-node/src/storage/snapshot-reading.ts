@@ -20,7 +20,7 @@ export async function* snapshotPayloads(reader: SnapshotReader): AsyncGenerator<
     const length = Math.min(Math.max(blockBytes, frames.nextBytes), sizeBytes - position);
     const block = new Uint8Array(length);
     const isWhole = (await reader.read(block, position)) === length;
-    for (let payload = take(block, position, frames, reader); payload !== undefined; ) {
+    for (let payload = take(block, position, frames, reader); payload !== undefined;) {
       if (frames.position === sizeBytes && payload.length === 0) return;
       yield payload;
       payload = take(block, position, frames, reader);

@@ -106,7 +106,7 @@ export function wiped(directory: string, what: string): RaftNodeError {
 
 async function replay(log: Log, base: SnapshotMetadata): Promise<ReplayedLog> {
   const replaying = new LogReplay(base);
-  for (let fromOffset = log.startOffset; fromOffset < log.endOffset; ) {
+  for (let fromOffset = log.startOffset; fromOffset < log.endOffset;) {
     // Opening the log has verified all frames.
     const { chunks, nextOffset } = await log.read({ fromOffset, maxBytes: readBytes, verify: false });
     for (const { firstOffset, bytes } of framesIn(checksummedFrames, chunks)) {

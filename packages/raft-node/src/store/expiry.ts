@@ -159,7 +159,7 @@ class Sweeper {
     if (scanDue().next().done) return;
     await this.#untilWritable();
     const batches = this.#batches(table, scanDue());
-    for (let roundMs = 0; ; ) {
+    for (let roundMs = 0; ;) {
       const round = takeRound(batches, table.rows.count - expectedRows, roundMs);
       if (round.length === 0) break;
       const startMs = clock.monotonicMs();
@@ -218,7 +218,7 @@ function dueRanges(cutoffMs: number, held: readonly TimeRange[]): EntryRange[] {
 function takeRound(batches: Iterator<string[]>, addedRows: number, lastRoundMs: number): string[][] {
   const minBatches = 1 + Math.min(Math.floor(lastRoundMs / latencyPerBatchMs), maxLatencyBatches);
   const round: string[][] = [];
-  for (let rows = 0; round.length < minBatches || (rows < 2 * addedRows && round.length < maxRoundBatches); ) {
+  for (let rows = 0; round.length < minBatches || (rows < 2 * addedRows && round.length < maxRoundBatches);) {
     const batch = batches.next();
     if (batch.done) break;
     round.push(batch.value);

@@ -44,7 +44,7 @@ export function rowLength(key: string, value: string | undefined): number {
 
 export function isOverfull(page: Page): boolean {
   let rows = 0;
-  for (const cursor = new Cursor(page); cursor.next(); ) rows++;
+  for (const cursor = new Cursor(page); cursor.next();) rows++;
   return exceedsPage(rows, page.length);
 }
 
@@ -114,7 +114,7 @@ class Cursor {
   find(key: string): boolean {
     const { length } = key;
     const last = key.charCodeAt(length - 1);
-    for (this.end = 0; this.next(); ) {
+    for (this.end = 0; this.next();) {
       if (this.#keyEnd - this.#keyStart !== length) continue;
       if (length === 0 || (this.#page.charCodeAt(this.#keyEnd - 1) === last && this.compareTo(key) === 0)) return true;
     }

@@ -63,7 +63,7 @@ export class SnapshotDecoder {
   #checksum = 0;
 
   add(piece: Uint8Array): void {
-    for (let at = 0; at < piece.length; ) {
+    for (let at = 0; at < piece.length;) {
       if (this.#expected.part === 'nothing') throw new Error(`it continues after its end at byte ${this.#position}`);
       const taken = piece.subarray(at, at + this.#expected.bytes - this.#gatheredBytes);
       at += taken.length;

@@ -1,5 +1,5 @@
 import { sized } from '@streambus/runtime/seeds';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { TableRows } from './table-rows.ts';
 
@@ -20,8 +20,8 @@ const writes = fc.array(fc.tuple(key, value), { maxLength: 150, size: 'max' });
 
 const sorted = <Value>(rows: Iterable<[string, Value]>) => [...rows].sort(([one], [other]) => (one < other ? -1 : 1));
 
-it('does what a plain map does, and lists the changes since an earlier version', () => {
-  fc.assert(
+it('does what a plain map does, and lists the changes since an earlier version', async () => {
+  await fc.assert(
     fc.property(writes, writes, key, key, (first, second, from, before) => {
       const model = new Map<string, string>();
       const write = (rows: TableRows, [name, content]: [string, string | undefined]): TableRows => {

@@ -67,7 +67,7 @@ export class SlowCluster implements AsyncDisposable {
   async work(id: number, durationMs: number, data = encode('x')): Promise<number> {
     const node = this.node(id);
     let longestMs = 0;
-    for (const endMs = this.clock.monotonicMs() + durationMs; this.clock.monotonicMs() < endMs; ) {
+    for (const endMs = this.clock.monotonicMs() + durationMs; this.clock.monotonicMs() < endMs;) {
       longestMs = Math.max(longestMs, await this.time(Promise.all([node.proposeOnce(data), node.readBarrier()])));
       await this.clock.advance(310);
     }

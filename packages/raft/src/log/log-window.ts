@@ -134,7 +134,7 @@ export class LogWindow {
   /** The membership changes among the entries `from` to `to`, inclusive, which are read in pages of `pageBytes`. */
   changesIn(from: LogIndex, to: LogIndex, pageBytes: number): Entry[] {
     const found: Entry[] = [];
-    for (let next = from; next <= to; ) {
+    for (let next = from; next <= to;) {
       const page = this.page(next, to, pageBytes);
       assert(page.length > 0, () => `the storage returned no entry from ${next} on`);
       for (const entry of page) if (entry.type !== EntryType.normal) found.push(entry);

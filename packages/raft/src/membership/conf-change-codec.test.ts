@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ConfChangeTransition, ConfChangeType } from '../types/conf-change.ts';
 import { EntryType, emptyBytes } from '../types/entry.ts';
@@ -10,22 +10,22 @@ const someId = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER }).map(nodeId);
 const someType = fc.constantFrom(...Object.values(ConfChangeType));
 
 describe('membership changes as bytes', () => {
-  it('read back what was written, in the older form', () => {
+  it('read back what was written, in the older form', async () => {
     const someChange = fc.record({ id: fc.nat(), type: someType, nodeId: someId, context: someBytes });
-    fc.assert(
+    await fc.assert(
       fc.property(someChange, (change) => {
         expect(decodeConfChange(encodeConfChange(change))).toEqual(change);
       }),
     );
   });
 
-  it('read back what was written, in the newer form', () => {
+  it('read back what was written, in the newer form', async () => {
     const someChange = fc.record({
       transition: fc.constantFrom(...Object.values(ConfChangeTransition)),
       changes: fc.array(fc.record({ type: someType, nodeId: someId }), { maxLength: 4 }),
       context: someBytes,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(someChange, (change) => {
         expect(decodeConfChange(encodeConfChange(change))).toEqual(change);
       }),

@@ -124,12 +124,7 @@ export type LeaderMessage = Append | Heartbeat | InstallSnapshot;
 export type FollowerResponse = AppendAccepted | AppendRejected | HeartbeatResponse;
 
 type PeerMessage =
-  | LeaderMessage
-  | FollowerResponse
-  | VoteRequest
-  | VoteResponse
-  | ReadResponse
-  | Envelope<'timeoutNow'>;
+  LeaderMessage | FollowerResponse | VoteRequest | VoteResponse | ReadResponse | Envelope<'timeoutNow'>;
 
 export type Incoming = PeerMessage | Proposal | ReadRequest | TransferRequest | Stored | Applied | Signal;
 

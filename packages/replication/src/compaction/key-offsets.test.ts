@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { KeyOffsets } from './key-offsets.ts';
 
 describe('the latest offset of each key', () => {
-  it('is what a map says (property)', () => {
+  it('is what a map says (property)', async () => {
     const key = fc.oneof(
       fc.uint8Array({ maxLength: 3 }),
       fc.integer({ min: 5000, max: 5005 }).map((length) => new Uint8Array(length).fill(length)),
@@ -22,7 +22,7 @@ describe('the latest offset of each key', () => {
         expect(keys.latest(bytes, 0, bytes.length)).toBe(map.get(String(bytes)) ?? -1);
       }
     });
-    fc.assert(property, { numRuns: 100 });
+    await fc.assert(property, { numRuns: 100 });
   });
 
   it('takes no more keys than there is memory for, and one at least', () => {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   decodeFollowerMessage,
@@ -46,9 +46,9 @@ it('the page has a message of each side', () => {
   expect(decodeLeaderMessage(Buffer.from(example('leader'), 'hex'))).toEqual(leaderMessage);
 });
 
-it('offsets come back, -1 and 2^53-1 included', () => {
+it('offsets come back, -1 and 2^53-1 included', async () => {
   const offset = fc.oneof(fc.constantFrom(-1, 2 ** 32 - 1, 2 ** 32, Number.MAX_SAFE_INTEGER), fc.maxSafeNat());
-  fc.assert(
+  await fc.assert(
     fc.property(offset, offset, fc.constantFrom(-1, 0, 0x7fff_ffff), (one, other, epoch) => {
       const [started] = followerMessage.started;
       if (started === undefined) throw new Error('no partition');

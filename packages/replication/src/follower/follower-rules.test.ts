@@ -1,5 +1,5 @@
 import { errorCodes } from '@streambus/kafka';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LeaderAnswer } from '../fetch/partition-fetch.ts';
 import { LeaderEpochs } from '../state/leader-epochs.ts';
@@ -48,7 +48,7 @@ describe('a follower whose log parts from its leader', () => {
     expect(stepOf([1, 1, 1, 1], { epoch: 1, endOffset: 2 })).toEqual({ kind: 'truncate', endOffset: 2 });
   });
 
-  it('comes to exactly the common beginning of both, however they parted (property)', () => {
+  it('comes to exactly the common beginning of both, however they parted (property)', async () => {
     const run = fc.record({ epoch: fc.integer({ min: 1, max: 2 }), length: fc.integer({ min: 1, max: 3 }) });
     const epochsFrom = (runs: readonly { epoch: number; length: number }[], first: number): number[] => {
       let epoch = first;
@@ -58,7 +58,7 @@ describe('a follower whose log parts from its leader', () => {
       });
     };
     const parts = fc.array(run, { maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(parts, parts, parts, (shared, own, leaders) => {
         // A leader's epoch is its own: what two logs have of one epoch agrees as far as both have it.
         const common = epochsFrom(shared, 0);

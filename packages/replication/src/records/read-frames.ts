@@ -22,7 +22,7 @@ export async function* readFrames(
   log: Log,
   { fromOffset, endOffset = Number.POSITIVE_INFINITY, readBytes }: FrameRange,
 ): AsyncGenerator<readonly FrameView[], void> {
-  for (let next = fromOffset; ; ) {
+  for (let next = fromOffset; ;) {
     next = Math.max(next, log.startOffset);
     if (next >= Math.min(endOffset, log.writtenEndOffset)) return;
     const read = await log.read({ fromOffset: next, maxBytes: readBytes, verify: true });

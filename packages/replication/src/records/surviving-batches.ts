@@ -76,7 +76,7 @@ function baseOffsetOf(name: string): number {
 async function findBatches(file: DiskFile, fromOffset: number, sizeBytes: number): Promise<Uint8Array | undefined> {
   let window: { readonly at: number; readonly bytes: Uint8Array } = { at: 0, bytes: new Uint8Array(0) };
   let lastOffset = -1;
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     if (at + batchHeaderBytes > window.at + window.bytes.length) {
       window = { at, bytes: await readAt(file, at, windowBytes) };
       if (window.bytes.length < batchHeaderBytes) return undefined;

@@ -102,7 +102,7 @@ async function readUpTo(
   lastOffset: number,
 ): Promise<{ readonly blocks: readonly AbortedBlock[]; readonly endPosition: number } | undefined> {
   const blocks: AbortedBlock[] = [];
-  for (let endPosition = 0; ; ) {
+  for (let endPosition = 0; ;) {
     const window = new Uint8Array(readBytes);
     const bytes = window.subarray(0, await file.read(window, endPosition));
     let at = 0;

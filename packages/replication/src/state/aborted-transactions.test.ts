@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type AbortedTransaction, encodeAbortedBlock, readAbortedBlock, transactionsIn } from './aborted-block.ts';
 import { AbortedTransactions } from './aborted-transactions.ts';
@@ -19,7 +19,7 @@ const histories = fc
     });
   });
 
-it('finds the transactions that a filter over all of them finds', () => {
+it('finds the transactions that a filter over all of them finds', async () => {
   const ranges = fc.array(fc.tuple(fc.nat(300_000), fc.nat(5000)), { minLength: 10, maxLength: 10 });
   const property = fc.property(histories, ranges, fc.nat(100_000), (history, wanted, startOffset) => {
     const aborted = new AbortedTransactions();
@@ -33,10 +33,10 @@ it('finds the transactions that a filter over all of them finds', () => {
       expect(restored.between(fromOffset, toOffset)).toEqual(found);
     }
   });
-  fc.assert(property, { numRuns: 15 });
+  await fc.assert(property, { numRuns: 15 });
 });
 
-it('encodes every transaction, and finds damage', () => {
+it('encodes every transaction, and finds damage', async () => {
   const property = fc.property(histories, fc.nat(), (history, place) => {
     const { bytes, ...range } = encodeAbortedBlock(history);
     const file = Buffer.concat([new Uint8Array(3), bytes, new Uint8Array(3)]);
@@ -47,7 +47,7 @@ it('encodes every transaction, and finds damage', () => {
     file[position] = (file[position] ?? 0) ^ 4;
     expect(readAbortedBlock(file, 3)).toBeUndefined();
   });
-  fc.assert(property, { numRuns: 30 });
+  await fc.assert(property, { numRuns: 30 });
 });
 
 it('takes few bytes for a transaction', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LeaderEpochs } from './leader-epochs.ts';
 
@@ -40,9 +40,9 @@ describe('leader epochs', () => {
     expect(() => epochs.assign(1, 5)).toThrow('leader epoch 1 comes after 2');
   });
 
-  it('give the same results as an array with one epoch per offset (property)', () => {
+  it('give the same results as an array with one epoch per offset (property)', async () => {
     const runs = fc.array(fc.record({ skip: fc.integer({ min: 1, max: 3 }), count: fc.nat(4) }), { maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(runs, fc.nat(40), fc.nat(40), fc.nat(20), (steps, prefix, suffix, asked) => {
         const epochs = new LeaderEpochs();
         const written: number[] = [];

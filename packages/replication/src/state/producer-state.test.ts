@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ProducerStateTable, type SequencedBatch } from './producer-state.ts';
 
@@ -111,9 +111,9 @@ describe('the table', () => {
     }
   });
 
-  it('stores each batch of a retrying producer once and in order, whatever is sent again (property)', () => {
+  it('stores each batch of a retrying producer once and in order, whatever is sent again (property)', async () => {
     // The producer sends batches 0, 1, 2, … and may repeat any of the last five at any time.
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.record({ repeat: fc.nat(6), count: fc.integer({ min: 1, max: 4 }) })), (steps) => {
         const table = new ProducerStateTable({ maxProducers: 1 });
         const sent: { batch: SequencedBatch; firstOffset: number }[] = [];
@@ -154,7 +154,7 @@ it('never forgets a producer with an open transaction, neither for the limit nor
   expect(table.size).toBe(4);
 });
 
-it("accepts no batch after which it would refuse the marker of the producer's open transaction", () => {
+it("accepts no batch after which it would refuse the marker of the producer's open transaction", async () => {
   const other = fc.record({
     firstSequence: fc.integer({ min: -1, max: 2 }),
     producerEpoch: fc.nat(3),
@@ -172,5 +172,5 @@ it("accepts no batch after which it would refuse the marker of the producer's op
     const marker = { producerId: 7, producerEpoch: version, coordinatorEpoch: 0, committed: true };
     expect(table.checkMarker(marker, version)).toBeUndefined();
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

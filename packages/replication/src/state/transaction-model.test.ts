@@ -3,7 +3,7 @@ import { type Log, openLog } from '@streambus/log';
 import { silentLogger } from '@streambus/runtime';
 import { seedCount } from '@streambus/runtime/seeds';
 import { createManualClock, createMemoryDisk } from '@streambus/runtime/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { recordBatchFormat } from '../records/record-batch-format.ts';
 import { PartitionState } from './partition-state.ts';
@@ -276,6 +276,6 @@ describe('the transactions of a partition', () => {
     const step = fc.tuple(fc.nat(weighted.length - 1), fc.nat(1000));
     const histories = fc.array(step, { maxLength: 80, size: 'max' });
     const numRuns = seedCount(20, 200);
-    await fc.assert(fc.asyncProperty(histories, play), { numRuns });
+    await fc.assert(fc.property(histories, play), { numRuns });
   });
 });

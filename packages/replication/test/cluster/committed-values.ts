@@ -9,7 +9,7 @@ export async function committedValues(partition: Partition): Promise<string[]> {
   const reader = { kind: 'consumer', readsFromFollowers: true, isolation: 'committed' } as const;
   const request = { reader, currentLeaderEpoch: -1, lastFetchedEpoch: -1, maxBytes: 10_000, minOneBatch: true };
   const values: string[] = [];
-  for (let fetchOffset = partition.logStartOffset; ; ) {
+  for (let fetchOffset = partition.logStartOffset; ;) {
     const response = await partition.fetch({ ...request, fetchOffset });
     if (response.kind !== 'records' || response.sizeBytes === 0) return values;
     fetchOffset = filter(response, values);

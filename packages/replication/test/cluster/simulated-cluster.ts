@@ -225,7 +225,7 @@ export class SimulatedCluster {
   async #readAll(partition: Partition): Promise<StoredRecord[]> {
     const found: StoredRecord[] = [];
     if (partition.role === 'none') return found;
-    for (let fetchOffset = partition.logStartOffset; fetchOffset < partition.highWatermark; ) {
+    for (let fetchOffset = partition.logStartOffset; fetchOffset < partition.highWatermark;) {
       const response: PartitionFetchAnswer = await this.#clock.until(
         Promise.resolve(
           partition.fetch({

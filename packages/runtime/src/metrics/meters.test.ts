@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { createCounter, createHistogram, createMeters } from './meters.ts';
 
 describe('histogram', () => {
-  it('counts each value in the first bucket whose bound is not below it, as a sort would', () => {
+  it('counts each value in the first bucket whose bound is not below it, as a sort would', async () => {
     const bounds = [0.5, 1, 5, 10];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.double({ min: 0, max: 20, noNaN: true })), (values) => {
         const histogram = createHistogram(bounds);
         for (const value of values) histogram.observe(value);

@@ -216,7 +216,7 @@ function descriptorOf(socket: net.Socket): number | undefined {
 /** Merges adjacent small chunks. */
 function joinSmall(chunks: readonly Uint8Array[]): readonly Uint8Array[] {
   const pieces: Uint8Array[] = [];
-  for (let index = 0; index < chunks.length; ) {
+  for (let index = 0; index < chunks.length;) {
     let end = index;
     while (end < chunks.length && (chunks[end] as Uint8Array).length <= smallChunkBytes) end++;
     if (end > index + 1) pieces.push(Buffer.concat(chunks.slice(index, end)));

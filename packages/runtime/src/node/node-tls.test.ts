@@ -118,7 +118,7 @@ describe('on the wire', () => {
       sockets.push(fromClient, toServer);
       for (const socket of sockets) socket.on('error', () => {});
       toServer.pipe(fromClient);
-      fromClient.on('data', (chunk) => {
+      fromClient.on('data', (chunk: Buffer) => {
         waiting = Buffer.concat([waiting, chunk]);
         while (waiting.length >= 5 && waiting.length >= 5 + waiting.readUInt16BE(3)) {
           records++;
@@ -298,7 +298,7 @@ describe('afterwards', () => {
     const args = ['--input-type=module-typescript', '-e', script, JSON.stringify(credentials)];
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
     let printed = '';
-    child.stdout.on('data', (chunk) => {
+    child.stdout.on('data', (chunk: Buffer) => {
       printed += chunk;
     });
     const [code] = await once(child, 'close');

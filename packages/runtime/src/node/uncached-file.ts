@@ -63,7 +63,7 @@ class UncachedFile extends ReadOnlyFile {
 
   async #fill(target: Uint8Array, position: number): Promise<number> {
     buffer ??= allocate();
-    for (let filled = 0; ; ) {
+    for (let filled = 0; ;) {
       const skipped = (position + filled) % blockBytes;
       const { bytesRead } = await this.#handle.read(buffer, 0, buffer.length, position + filled - skipped);
       const found = buffer.subarray(skipped, Math.min(bytesRead, skipped + target.length - filled));

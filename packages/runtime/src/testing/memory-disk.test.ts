@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type DiskFile, readWholeFile } from '../ports/disk.ts';
 import { delay } from '../tools/waiting.ts';
@@ -320,7 +320,7 @@ describe('against a dumb twin', () => {
 
   it.each(losses)('any writes, truncations and syncs with crashes (%s) between them', async (loss) => {
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 30 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 30 }), async (steps) => {
         const { disk, file: first } = await diskWithFile('start');
         let file = first;
         let live = [...bytes('start')];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { emptySortedMap, type SortedMap, sortedMapFloor, sortedMapOf, sortedMapRange } from './sorted-map.ts';
 
@@ -8,9 +8,9 @@ const changes = fc.array(
 );
 
 describe('a sorted map', () => {
-  it('lists a range in both directions, and finds the floor of a key', () => {
+  it('lists a range in both directions, and finds the floor of a key', async () => {
     const bound = fc.option(fc.integer({ min: -1, max: 41 }), { nil: undefined });
-    fc.assert(
+    await fc.assert(
       fc.property(changes, bound, bound, fc.boolean(), (entries, from, before, reverse) => {
         const map = sortedMapOf(entries.map(({ key, value }) => [key, value] as const));
         const inside = [...map].filter(([key]) => key >= (from ?? -1) && key < (before ?? 41));
@@ -20,8 +20,8 @@ describe('a sorted map', () => {
     );
   });
 
-  it('does what a sorted plain map does, and never changes an earlier version', () => {
-    fc.assert(
+  it('does what a sorted plain map does, and never changes an earlier version', async () => {
+    await fc.assert(
       fc.property(changes, (steps) => {
         const plain = new Map<number, number>();
         const versions: [SortedMap<number, number>, string][] = [];
@@ -43,8 +43,8 @@ describe('a sorted map', () => {
     );
   });
 
-  it('finds what has changed since any earlier version', () => {
-    fc.assert(
+  it('finds what has changed since any earlier version', async () => {
+    await fc.assert(
       fc.property(changes, fc.nat(200), fc.nat(200), (steps, one, other) => {
         const versions = [emptySortedMap<number, number>()];
         for (const { key, remove, value } of steps) {

@@ -31,7 +31,7 @@ export function parseJson(text: string, code: SchemaErrorCode = 'INVALID_SCHEMA'
 
 /** Like `/\d{16}/`, but reads only every sixteenth character of most texts. */
 function hasSixteenDigits(text: string): boolean {
-  for (let start = 0; start + 16 <= text.length; ) {
+  for (let start = 0; start + 16 <= text.length;) {
     let at = start + 15;
     while (at >= start && (text.charCodeAt(at) - 0x30) >>> 0 < 10) at--;
     if (at < start) return true;

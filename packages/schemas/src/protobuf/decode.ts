@@ -66,7 +66,7 @@ class Decoder {
       if (field?.wireType === wireType) this.#readField(field, draft);
       else if (wireType === Wire.length && field?.label === 'repeated' && field.wireType !== Wire.startGroup) {
         const list = collectionOf<unknown[]>(field, draft);
-        for (const blockEnd = reader.uint32() + reader.pos; reader.pos < blockEnd; ) list.push(this.#readValue(field));
+        for (const blockEnd = reader.uint32() + reader.pos; reader.pos < blockEnd;) list.push(this.#readValue(field));
       } else {
         reader.skip(wireType, tag >>> 3, maxDepth);
         this.hasSkipped = true;

@@ -141,7 +141,7 @@ export class Tokens {
   /** Like {@link skipIfMalformed}, for an item of a list in brackets. The comma or bracket after it is not consumed. */
   skipItemIfMalformed(parse: () => void, owner = ''): void {
     this.#recover(parse, owner, () => {
-      for (let depth = 0; depth > 0 || (this.next !== ',' && this.next !== ']'); ) depth += nestingOf(this.take());
+      for (let depth = 0; depth > 0 || (this.next !== ',' && this.next !== ']');) depth += nestingOf(this.take());
     });
   }
 
@@ -201,7 +201,7 @@ function joinSurrogates(token: string): string {
 }
 
 function skipSpace(text: string, start: number): number {
-  for (let at = start; ; ) {
+  for (let at = start; ;) {
     space.lastIndex = at;
     const found = space.exec(text);
     if (found !== null) at += found[0].length;

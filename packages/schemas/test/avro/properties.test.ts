@@ -1,6 +1,6 @@
 import { seedCount } from '@streambus/runtime/seeds';
 import avsc from 'avsc';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rabinFingerprint } from '../../src/avro/fingerprint.ts';
 import { AvroSchema, formatRecord, parseRecord, SchemaError } from '../../src/index.ts';
@@ -25,9 +25,9 @@ function canDecode(reader: AvroSchema, writer: AvroSchema, record: Uint8Array): 
 }
 
 describe('random Avro schemas and changes', () => {
-  it('reads all records of compatible schemas, and fails for a record of incompatible ones', () => {
+  it('reads all records of compatible schemas, and fails for a record of incompatible ones', async () => {
     const responses = { compatible: 0, incompatible: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(schemaPairs, ([written, changed]) => {
         const [writer, reader] = [parse(written), parse(changed)];
         const problems = reader.findReadProblems(writer);
@@ -42,8 +42,8 @@ describe('random Avro schemas and changes', () => {
     expect(Math.min(responses.compatible, responses.incompatible)).toBeGreaterThan(runs / 20);
   });
 
-  it('writes and reads the same bytes as another library', () => {
-    fc.assert(
+  it('writes and reads the same bytes as another library', async () => {
+    await fc.assert(
       fc.property(schemaPairs, ([written]) => {
         const schema = parse(written);
         const avro = parseWithAvsc(written);
@@ -56,8 +56,8 @@ describe('random Avro schemas and changes', () => {
     );
   });
 
-  it('has an example that can be encoded', () => {
-    fc.assert(
+  it('has an example that can be encoded', async () => {
+    await fc.assert(
       fc.property(schemaPairs, ([written]) => {
         const schema = parse(written);
         expect(schema.encode(parseRecord(formatRecord(schema.createExample())))).toBeDefined();
@@ -66,8 +66,8 @@ describe('random Avro schemas and changes', () => {
     );
   });
 
-  it('stays the same schema when its text is parsed again', () => {
-    fc.assert(
+  it('stays the same schema when its text is parsed again', async () => {
+    await fc.assert(
       fc.property(schemaPairs, ([written]) => {
         const schema = parse(written);
         const again = new AvroSchema(schema.text);

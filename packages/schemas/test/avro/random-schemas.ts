@@ -1,4 +1,4 @@
-import fc, { type GeneratorValue } from 'fast-check';
+import * as fc from 'fast-check';
 
 /** A schema as it is written. */
 export type Written = string | readonly Written[] | WrittenObject;
@@ -44,10 +44,10 @@ export const schemaPairs: fc.Arbitrary<readonly [Written, Written]> = fc.gen().m
 });
 
 class Maker {
-  readonly #gen: GeneratorValue;
+  readonly #gen: fc.GeneratorValue;
   #names = 0;
 
-  constructor(gen: GeneratorValue) {
+  constructor(gen: fc.GeneratorValue) {
     this.#gen = gen;
   }
 

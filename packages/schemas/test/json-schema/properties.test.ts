@@ -1,6 +1,6 @@
 import { seedCount } from '@streambus/runtime/seeds';
 import { Ajv } from 'ajv';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { JsonSchema, SchemaError } from '../../src/index.ts';
 import { schemaPairs, values, type Written } from './random-schemas.ts';
@@ -27,8 +27,8 @@ const documents = fc
   .map((list) => JSON.parse(JSON.stringify(list)) as unknown[]);
 
 describe('random JSON Schemas and changes', () => {
-  it('accept the same documents as in another library', () => {
-    fc.assert(
+  it('accept the same documents as in another library', async () => {
+    await fc.assert(
       fc.property(schemaPairs, documents, ([written], list) => {
         const schema = parse(written);
         const validate = ajv.compile(written as object);
@@ -39,9 +39,9 @@ describe('random JSON Schemas and changes', () => {
     );
   });
 
-  it('accept each document of a compatible schema', () => {
+  it('accept each document of a compatible schema', async () => {
     const responses = { compatible: 0, incompatible: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(schemaPairs, documents, ([written, changed], list) => {
         const [writer, reader] = [parse(written), parse(changed)];
         const isCompatible = reader.findReadProblems(writer).length === 0;

@@ -1,4 +1,4 @@
-import fc, { type GeneratorValue } from 'fast-check';
+import * as fc from 'fast-check';
 
 /** A JSON Schema of draft 7 as it is written. */
 export type Written = boolean | { readonly [keyword: string]: unknown };
@@ -25,9 +25,9 @@ export const schemaPairs: fc.Arbitrary<readonly [Written, Written]> = fc.gen().m
 });
 
 class Maker {
-  readonly #gen: GeneratorValue;
+  readonly #gen: fc.GeneratorValue;
 
-  constructor(gen: GeneratorValue) {
+  constructor(gen: fc.GeneratorValue) {
     this.#gen = gen;
   }
 

@@ -1,5 +1,5 @@
 import { isFull } from '@streambus/runtime/seeds';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { JsonSchema } from '../../src/index.ts';
 import { parseJsonSchema } from '../../src/json-schema/parse.ts';
@@ -65,9 +65,9 @@ it.each([
   expectAgreement(new JsonSchema(JSON.stringify(order)), Buffer.from(record));
 });
 
-it('agrees with decoding for random schemas', () => {
+it('agrees with decoding for random schemas', async () => {
   const documents = fc.array(values, { minLength: 40, maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(schemaPairs, documents, ([written], list) => {
       const [plain, nested] = [written, { items: written }].map((json) => new JsonSchema(JSON.stringify(json)));
       for (const value of list) {

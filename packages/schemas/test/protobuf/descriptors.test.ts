@@ -255,7 +255,7 @@ describe("tags in a stored file with options that only Confluent's parser accept
     const parts = descriptorOf(schema).messageType[0]?.field[0]?.options?.$unknown ?? [];
     const tags = new Set<string>();
     for (const { data } of parts.filter(({ no }) => no === 1088)) {
-      for (const reader = new BinaryReader(new BinaryReader(data).bytes()); reader.pos < reader.len; ) {
+      for (const reader = new BinaryReader(new BinaryReader(data).bytes()); reader.pos < reader.len;) {
         const [[number], value] = [reader.tag(), reader.string()];
         if (number === 3) tags.add(value);
       }

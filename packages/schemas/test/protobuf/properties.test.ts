@@ -1,5 +1,5 @@
 import { seedCount } from '@streambus/runtime/seeds';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import protobuf from 'protobufjs';
 import { describe, expect, it } from 'vitest';
 import { ProtobufSchema } from '../../src/index.ts';
@@ -37,9 +37,9 @@ function read(type: protobuf.Type, record: Uint8Array): ReadonlyMap<number, unkn
 }
 
 describe('random Protobuf schemas and changes', () => {
-  it('keep the values of compatible fields, and lose those of incompatible ones', () => {
+  it('keep the values of compatible fields, and lose those of incompatible ones', async () => {
     const responses = { compatible: 0, incompatible: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(filePairs, ([written, changed]) => {
         // Names of fields are not in a record.
         const [writer, reader] = [typeOf(written, 'old_'), typeOf(changed, 'new_')];
@@ -59,8 +59,8 @@ describe('random Protobuf schemas and changes', () => {
     expect(Math.min(responses.compatible, responses.incompatible)).toBeGreaterThan(runs / 20);
   });
 
-  it('stay the same schema as a descriptor', () => {
-    fc.assert(
+  it('stay the same schema as a descriptor', async () => {
+    await fc.assert(
       fc.property(filePairs, ([written]) => {
         const schema = new ProtobufSchema(textOf(written, 'field_'));
         expect(new ProtobufSchema(schema.serialized).identity).toBe(schema.identity);

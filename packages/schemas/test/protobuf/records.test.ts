@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { openFrame, ProtobufSchema, SchemaError } from '../../src/index.ts';
 
@@ -86,11 +86,11 @@ describe('validation', () => {
     expect(problemOf(() => schema.validate(Uint8Array.from(bytes)))).toContain(`INVALID_DATA: ${problem}`);
   });
 
-  it('accepts exactly the records that can be decoded', () => {
+  it('accepts exactly the records that can be decoded', async () => {
     const inner = { s: 'é', f: [1], n: [-1, 2n ** 62n], v: { a: [null] }, t: '2027-02-28T17:30:00Z' };
     const valid = schema.encode({ list: [inner], m: { 5: inner }, g: [{ m: inner }] });
     let accepted = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(valid.length - 1), fc.nat(255)), { minLength: 1, maxLength: 3 }),
         (changes) => {

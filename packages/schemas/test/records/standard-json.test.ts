@@ -1,7 +1,7 @@
 import { create, createFileRegistry, type DescMessage, fromBinary, toJson } from '@bufbuild/protobuf';
 import * as wkt from '@bufbuild/protobuf/wkt';
 import avsc from 'avsc';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AvroSchema, ProtobufSchema, parseRecord } from '../../src/index.ts';
 import { samplesOf, schemaPairs } from '../avro/random-schemas.ts';
@@ -81,8 +81,8 @@ describe("Avro's JSON encoding", () => {
   const field = (type: unknown, json: unknown) => read(new AvroSchema(JSON.stringify(type)), json);
   const record = { type: 'record', name: 'a.R', fields: [{ name: 'string', type: 'string' }] };
 
-  it('is read as another library writes it', () => {
-    fc.assert(
+  it('is read as another library writes it', async () => {
+    await fc.assert(
       fc.property(schemaPairs, ([written]) => {
         const schema = new AvroSchema(JSON.stringify(written));
         const avro = avsc.Type.forSchema(written as avsc.Schema, { wrapUnions: true });

@@ -1,13 +1,6 @@
 /** The resource types that ACLs apply to. */
 export type ResourceType =
-  | 'topic'
-  | 'group'
-  | 'cluster'
-  | 'transactionalId'
-  | 'delegationToken'
-  | 'user'
-  | 'subject'
-  | 'registry';
+  'topic' | 'group' | 'cluster' | 'transactionalId' | 'delegationToken' | 'user' | 'subject' | 'registry';
 
 /** An operation that a client performs on a resource. */
 export type Operation =

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonicalAddress } from './address.ts';
 import type { QuotaEntity, QuotaName } from './client-quota.ts';
@@ -40,9 +40,9 @@ describe('the quota that applies to a client', () => {
     { clientId: null },
   ];
 
-  it('is the most specific of any set of quotas', () => {
+  it('is the most specific of any set of quotas', async () => {
     const some = fc.subarray(levels.map((_, index) => index));
-    fc.assert(
+    await fc.assert(
       fc.property(some, (indexes) => {
         const all = quotasOf(
           ...indexes.map((index) => [levels[index] ?? {}, { consumer_byte_rate: index + 1 }] as const),
@@ -95,8 +95,8 @@ describe('a client beyond its quota', () => {
     expect(client?.produce(229, 5)).toBe(1450);
   });
 
-  it('produces no more than its quota in the long run, on however many connections', () => {
-    fc.assert(
+  it('produces no more than its quota in the long run, on however many connections', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 20_000 }), { minLength: 5, maxLength: 60 }), (sizes) => {
         const client = quotasOf([{ user: 'alice' }, { producer_byte_rate: 100 }]).ofClient('alice', '');
         let nowMs = 0;

@@ -1,5 +1,5 @@
 import { type Connection, type ConnectionHandlers, NetworkError } from '@streambus/runtime';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Link, type LinkHandlers } from './link.ts';
 
@@ -111,9 +111,9 @@ describe('the hand-over from one reader to the next', () => {
     expect(heard).toEqual(['one ab', 'two b', 'two c', told]);
   });
 
-  it('loses nothing, wherever readers change and chunks end', () => {
+  it('loses nothing, wherever readers change and chunks end', async () => {
     const pieces = fc.array(fc.string({ minLength: 1, maxLength: 5, unit: 'grapheme-ascii' }), { maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(pieces, fc.array(fc.nat(4), { maxLength: 60 }), fc.boolean(), (sent, takes, endsEarly) => {
         const { link, network } = createLink();
         let [received, gone, turn]: [string, number, number] = ['', 0, 0];

@@ -30,8 +30,7 @@ export interface AcceptorOptions {
 
 /** The decision about a valid hello: accept it with this node's hello, or reject it. */
 export type Admission =
-  | { readonly type: 'answer'; readonly hello: Hello }
-  | { readonly type: 'refuse'; readonly refusal: Refusal };
+  { readonly type: 'answer'; readonly hello: Hello } | { readonly type: 'refuse'; readonly refusal: Refusal };
 
 export interface AcceptorDependencies {
   readonly clock: Clock;

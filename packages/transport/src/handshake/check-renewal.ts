@@ -66,7 +66,7 @@ interface DerElement {
 
 function elementsOf(bytes: Buffer = Buffer.alloc(0)): DerElement[] {
   const elements: DerElement[] = [];
-  for (let at = 0; at + 2 <= bytes.length; ) {
+  for (let at = 0; at + 2 <= bytes.length;) {
     const [tag = 0, first = 0] = bytes.subarray(at, at + 2);
     const start = at + 2 + (first < 0x80 ? 0 : first - 0x80);
     const length = first < 0x80 ? first : bytes.subarray(at + 2, start).reduce((total, byte) => total * 256 + byte, 0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bytesFrom, concat, type FrameEvent, readFrames } from '../../test/support/frame-bytes.ts';
 import { bytesCodec, type ChannelOptions, defineChannel } from '../api/channel.ts';
@@ -217,13 +217,13 @@ describe('a channel, whatever is done to it', () => {
     { weight: 1, arbitrary: fc.constantFrom({ type: 'rewind' as const }, { type: 'drop-all' as const }) },
   );
 
-  it('holds its bounds, loses no count, and gives what it took in order', () => {
+  it('holds its bounds, loses no count, and gives what it took in order', async () => {
     const options = fc.record({
       whenFull: fc.constantFrom('drop-newest' as const, 'drop-oldest' as const),
       maxQueuedMessages: fc.integer({ min: 1, max: 5 }),
       maxQueuedBytes: fc.constantFrom(5, 100_000, 300_000),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(options, fc.array(aStep, { maxLength: 60 }), (limits, steps) => {
         const sender = createSender(limits);
         const batch = new WriteBatch();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FlightWindow } from './flight-window.ts';
 
@@ -198,14 +198,14 @@ describe('over a way that is longer than what is remembered', () => {
 });
 
 describe('whatever a peer acknowledges', () => {
-  it('within what was sent: the window keeps its bounds, and what is under way its count', () => {
+  it('within what was sent: the window keeps its bounds, and what is under way its count', async () => {
     const aStep = fc.oneof(
       fc.record({ sent: fc.integer({ min: 1, max: 400_000 }) }),
       fc.record({ share: fc.double({ min: 0, max: 1, noNaN: true }) }),
       fc.record({ waitMs: fc.constantFrom(0, 0.3, 4, 30, 20_000) }),
       fc.constant({ ask: true }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(aStep, { maxLength: 300 }), (steps) => {
         const window = new FlightWindow();
         let [nowMs, sent, acknowledged] = [5, 0, 0];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MessageQueue } from './message-queue.ts';
 
@@ -65,8 +65,8 @@ function check(queue: MessageQueue, { waiting }: Model): void {
 }
 
 describe('a queue of messages', () => {
-  it('does what an array does, whatever is asked of it', () => {
-    fc.assert(
+  it('does what an array does, whatever is asked of it', async () => {
+    await fc.assert(
       fc.property(fc.array(aStep, { maxLength: 60 }), (steps) => {
         const [queue, model]: [MessageQueue, Model] = [new MessageQueue(), { waiting: [] }];
         for (const [at, step] of steps.entries()) {

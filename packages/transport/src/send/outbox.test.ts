@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { concat, readFrames } from '../../test/support/frame-bytes.ts';
 import { bytesCodec, type ChannelOptions, type ChannelPriority, defineChannel } from '../api/channel.ts';
@@ -29,7 +29,7 @@ function fill(outbox: Outbox, maxBytes = unlimited, room = unlimited): readonly 
   expect(written).toBe(batch.bytes);
   const bytes = concat(batch.take());
   const frames: { channel: number; bytes: number }[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = Buffer.from(bytes.buffer, at + 2, 3).readUIntBE(0, 3);
     frames.push({ channel: bytes[at + 1] as number, bytes: length + 5 });
     at += length + 5;
@@ -174,7 +174,7 @@ describe('with a peer that takes less', () => {
 });
 
 describe('an outbox, whatever is offered and however it is emptied', () => {
-  it('gives each channel’s messages in order, all of them, and urgent before what came earlier', () => {
+  it('gives each channel’s messages in order, all of them, and urgent before what came earlier', async () => {
     const aPriority = fc.constantFrom<ChannelPriority>('urgent', 'normal', 'bulk');
     const anOffer = fc.record({
       channel: fc.nat(4),
@@ -187,7 +187,7 @@ describe('an outbox, whatever is offered and however it is emptied', () => {
     const steps = fc.array(fc.oneof({ weight: 3, arbitrary: anOffer }, { weight: 2, arbitrary: aFill }), {
       maxLength: 60,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(aPriority, { minLength: 5, maxLength: 5 }), steps, (priorities, todo) => {
         const outbox = createOutbox(...priorities.map((priority) => ({ priority })));
         const batch = new WriteBatch();

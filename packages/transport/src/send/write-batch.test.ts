@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bytesFrom, concat } from '../../test/support/frame-bytes.ts';
 import { WriteBatch } from './write-batch.ts';
@@ -44,8 +44,8 @@ function apply(batch: WriteBatch, step: Exclude<Step, { type: 'take' }>, seed: n
 }
 
 describe('a batch', () => {
-  it('gives in its pieces what was put in, and never writes again to what it gave', () => {
-    fc.assert(
+  it('gives in its pieces what was put in, and never writes again to what it gave', async () => {
+    await fc.assert(
       fc.property(fc.array(aStep, { maxLength: 200 }), (steps) => {
         const batch = new WriteBatch();
         const given: { pieces: readonly Uint8Array[]; expected: Uint8Array }[] = [];

@@ -1,5 +1,5 @@
 import { createHistogram } from '@streambus/runtime';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { durationBoundsMs, snapshotOf } from './histogram.ts';
 
@@ -10,8 +10,8 @@ describe('a histogram', () => {
     expect(snapshotOf(histogram)).toEqual({ bounds: [1, 5], counts: [2, 2, 2], sum: 1013.01, count: 6 });
   });
 
-  it('counts every value once', () => {
-    fc.assert(
+  it('counts every value once', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 20_000 })), (values) => {
         const histogram = createHistogram(durationBoundsMs);
         for (const value of values) histogram.observe(value);

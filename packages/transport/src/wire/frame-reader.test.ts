@@ -1,5 +1,5 @@
 import { sized } from '@streambus/runtime/seeds';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import {
   bytesFrom,
@@ -59,14 +59,14 @@ const aMessage = fc.record({ seed: fc.nat(255), lengths: fc.array(fc.nat(40), { 
 const aControl = fc.constantFrom('ping' as const, 'pong' as const, 'acknowledge' as const, 'goodbye' as const);
 
 describe('what was sent comes out', () => {
-  it('whatever the channels, chunks and cuts', () => {
+  it('whatever the channels, chunks and cuts', async () => {
     const traffic = fc.record({
       channels: fc.array(fc.array(aMessage, { maxLength: 5 }), { minLength: channelCount, maxLength: channelCount }),
       controls: fc.array(fc.tuple(aControl, fc.nat(255)), { maxLength: 4 }),
       order: fc.array(fc.nat(channelCount), { maxLength: 80 }),
       ends: fc.array(fc.nat(3000), { maxLength: 60 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(traffic, ({ channels, controls, order, ends }) => {
         const { reader, recorder } = createReader();
         const { bytes, expected, messageFrameBytes } = interleave(channels, controls, order);
@@ -271,7 +271,7 @@ describe('what no peer sends', () => {
     expect(recorder.events).toHaveLength(1);
   });
 
-  it('a hostile stream of any bytes never does anything but be read or refused', () => {
+  it('a hostile stream of any bytes never does anything but be read or refused', async () => {
     const kinds = fc.integer({ min: 0, max: 9 });
     const pieces = fc.array(
       fc.oneof(
@@ -280,7 +280,7 @@ describe('what no peer sends', () => {
       ),
       { maxLength: 30 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(pieces, fc.array(fc.nat(600), { maxLength: 10 }), (parts, ends) => {
         const { reader } = createReader();
         try {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   carriesMessage,
@@ -12,9 +12,9 @@ import {
 } from './frame.ts';
 
 describe('the numbers of a frame', () => {
-  it('a header: kind, channel, and the length in three bytes, at any place', () => {
+  it('a header: kind, channel, and the length in three bytes, at any place', async () => {
     const inputs = [fc.nat(255), fc.nat(255), fc.nat(2 ** 24 - 1), fc.nat(16)] as const;
-    fc.assert(
+    await fc.assert(
       fc.property(...inputs, (kind, channel, length, at) => {
         const target = new Uint8Array(at + frameHeaderBytes + 3).fill(0xee);
         writeHeader(target, at, kind, channel, length);
@@ -26,8 +26,8 @@ describe('the numbers of a frame', () => {
     );
   });
 
-  it('an integer of four bytes comes back, most significant byte first', () => {
-    fc.assert(
+  it('an integer of four bytes comes back, most significant byte first', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 32 - 1 }), (value) => {
         const bytes = new Uint8Array(4);
         writeUint32(bytes, 0, value);
@@ -37,8 +37,8 @@ describe('the numbers of a frame', () => {
     );
   });
 
-  it('a counter of eight bytes comes back up to 2^53-1', () => {
-    fc.assert(
+  it('a counter of eight bytes comes back up to 2^53-1', async () => {
+    await fc.assert(
       fc.property(fc.maxSafeNat(), (value) => {
         const bytes = new Uint8Array(8);
         writeCounter(bytes, 0, value);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bytesFrom, concat } from '../../test/support/frame-bytes.ts';
 import { refusalReasons } from '../api/reasons.ts';
@@ -66,8 +66,8 @@ function decodeWhole(bytes: Uint8Array): Handshake {
 }
 
 describe('a hello', () => {
-  it('comes back as it was, whatever its texts and numbers', () => {
-    fc.assert(
+  it('comes back as it was, whatever its texts and numbers', async () => {
+    await fc.assert(
       fc.property(aHello, (hello) => {
         expect(decodeWhole(encodeHello(hello))).toEqual({ type: 'hello', hello });
       }),
@@ -80,8 +80,8 @@ describe('a hello', () => {
     );
   });
 
-  it('is not there before its last byte, and what follows it is left alone', () => {
-    fc.assert(
+  it('is not there before its last byte, and what follows it is left alone', async () => {
+    await fc.assert(
       fc.property(aHello, fc.uint8Array({ maxLength: 20 }), (hello, rest) => {
         const encoded = encodeHello(hello);
         for (let end = 0; end < encoded.length; end += end < 16 ? 1 : 97)
@@ -125,8 +125,8 @@ describe('a hello', () => {
 });
 
 describe('a refusal', () => {
-  it('comes back with its reason and detail', () => {
-    fc.assert(
+  it('comes back with its reason and detail', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...refusalReasons), aText(0, 255), (reason, detail) => {
         expect(decodeWhole(encodeRefusal({ reason, detail }))).toEqual({
           type: 'refusal',
@@ -214,9 +214,9 @@ describe('what is no handshake is refused with the byte that shows it', () => {
     else expect(() => decodeHandshake(bytes.subarray(0, 1))).toThrow(ProtocolViolation);
   });
 
-  it('any change of a hello is read or refused, and nothing else', () => {
+  it('any change of a hello is read or refused, and nothing else', async () => {
     const encoded = encodeHello(someHello);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(encoded.length - 1), fc.nat(255), fc.nat(encoded.length), (at, byte, end) => {
         const changed = Uint8Array.from(encoded);
         changed[at] = byte;

@@ -74,7 +74,7 @@ export function dialRaw(port: number): Promise<RawPeer> {
       socket.once('end', () => end());
       socket.once('close', () => end());
     });
-    socket.on('data', (bytes) => wake?.(bytes));
+    socket.on('data', (bytes: Buffer) => wake?.(bytes));
     socket.once('error', reject);
     socket.once('connect', () => {
       socket.off('error', reject);

@@ -125,7 +125,7 @@ const deadlineMs = 120_000;
 
 /** Waits for something that nobody tells. */
 export async function until(what: string, condition: () => boolean): Promise<void> {
-  for (const endMs = performance.now() + deadlineMs; !condition(); ) {
+  for (const endMs = performance.now() + deadlineMs; !condition();) {
     if (performance.now() > endMs) throw new Error(`after ${deadlineMs} ms it is not so that ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 2));
   }

@@ -16,7 +16,7 @@ export interface TlsStranger extends Disposable {
 export async function dialTls(port: number, options: ConnectionOptions = {}): Promise<TlsStranger> {
   const socket = connect({ host, port, rejectUnauthorized: false, ...options });
   const chunks: Buffer[] = [];
-  socket.on('data', (chunk) => chunks.push(chunk));
+  socket.on('data', (chunk: Buffer) => chunks.push(chunk));
   const ended = new Promise<Error | undefined>((resolve) => {
     socket.once('error', resolve);
     socket.once('end', () => resolve(undefined));

@@ -79,7 +79,7 @@ async function runReaders(
   for (const [index, socket] of sockets.entries()) {
     socket.on('error', failed.reject);
     socket.on('close', () => failed.reject(new Error('the server closed the connection')));
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       bytes += chunk.length;
     });
     readWith(socket, readerOf(index), failed.reject);
@@ -98,7 +98,7 @@ function readWith(socket: Socket, next: Reader, onError: (error: unknown) => voi
   let length = 0;
   let left = 0;
   const take = (chunk: Buffer): void => {
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       if (left === 0) {
         const copied = chunk.copy(prefix, prefixBytes, at, at + 4 - prefixBytes);
         at += copied;
@@ -114,7 +114,7 @@ function readWith(socket: Socket, next: Reader, onError: (error: unknown) => voi
       if (left === 0) socket.write(next(length));
     }
   };
-  socket.on('data', (chunk) => {
+  socket.on('data', (chunk: Buffer) => {
     try {
       take(chunk);
     } catch (error) {

@@ -72,7 +72,7 @@ class LoadConnection {
     this.#takeFrames = takeFrames;
     this.#sentMs = new Float64Array(options.depth);
     this.#window = window;
-    socket.on('data', (chunk) => this.#onData(chunk));
+    socket.on('data', (chunk: Buffer) => this.#onData(chunk));
     socket.on('error', (error) => this.#done.reject(error));
     socket.on('close', () => this.#done.reject(new Error('the server closed the connection')));
   }

@@ -65,7 +65,7 @@ export class BenchCluster {
   }
 
   #settle(): void {
-    for (let busy = true; busy; ) {
+    for (let busy = true; busy;) {
       busy = false;
       for (const replica of this.#replicas) {
         while (replica.raft.hasReady()) {

@@ -24,7 +24,7 @@ const commands = {
     const latenciesMs: number[] = [];
     let acknowledged = 0;
     const increment = async (key: string): Promise<void> => {
-      for (let beganMs = performance.now(); beganMs < untilMs; ) {
+      for (let beganMs = performance.now(); beganMs < untilMs;) {
         await store.transact((tx) => tx.set(counters, key, (tx.get(counters, key) ?? 0) + 1));
         const endedMs = performance.now();
         acknowledged++;

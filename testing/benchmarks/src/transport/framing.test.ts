@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FrameReader, FrameWriter } from './framing.ts';
 
@@ -8,8 +8,8 @@ const messages = fc.array(
 );
 
 describe('the bare contender’s frames', () => {
-  it('give the same messages, however the network cuts them', () => {
-    fc.assert(
+  it('give the same messages, however the network cuts them', async () => {
+    await fc.assert(
       fc.property(messages, fc.integer({ min: 1, max: 70_000 }), fc.nat(3), (specifications, cutBytes, takeEvery) => {
         const sent = specifications.map(({ length, fill }) => Buffer.alloc(length, fill));
         const stream = Buffer.concat(writeAll(sent, takeEvery + 1));

@@ -130,7 +130,7 @@ export async function measurePair(
 
 /** Resolves when no message of the last load arrives any more: they would count towards the next one. */
 async function untilQuiet(sides: readonly Remote<EndFunctions>[]): Promise<void> {
-  for (let before = -1; ; ) {
+  for (let before = -1; ;) {
     const samples = await Promise.all(sides.map((side) => side.call('sample')));
     const received = samples.reduce((sum, { receivedMessages }) => sum + receivedMessages, 0);
     if (received === before) return;

@@ -26,7 +26,7 @@ const xerialMagic = Buffer.from([0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0]);
 function openSnappy(bytes: Buffer): Buffer {
   if (!bytes.subarray(0, 8).equals(xerialMagic)) return snappy.uncompressSync(bytes) as Buffer;
   const blocks: Buffer[] = [];
-  for (let at = 16; at < bytes.length; ) {
+  for (let at = 16; at < bytes.length;) {
     const length = bytes.readUInt32BE(at);
     blocks.push(snappy.uncompressSync(bytes.subarray(at + 4, at + 4 + length)) as Buffer);
     at += 4 + length;

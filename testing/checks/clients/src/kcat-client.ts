@@ -57,7 +57,7 @@ export const kcatClient: Client = {
 
 function parse(output: Buffer): TestRecord[] {
   const found: TestRecord[] = [];
-  for (let at = 0; at < output.length; ) {
+  for (let at = 0; at < output.length;) {
     const lineEnd = output.indexOf('\n', at);
     const [timestamp = '', keyLength = '', valueLength = '', headers = ''] = output
       .toString('utf8', at, lineEnd)

@@ -38,7 +38,7 @@ export async function newestSegment(dataDir: string, topic: string, partition: n
 
 function batchEndsOf(bytes: Buffer): number[] {
   const ends: number[] = [];
-  for (let at = 0; at + batchHeaderBytes <= bytes.length; ) {
+  for (let at = 0; at + batchHeaderBytes <= bytes.length;) {
     at += batchBytes(bytes, at);
     if (at > bytes.length) break;
     ends.push(at);

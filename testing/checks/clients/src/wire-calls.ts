@@ -155,7 +155,7 @@ export async function produce(
 export function readPartition(port: number, topic: string, partition: number, fromOffset = 0): Promise<ReadPartition> {
   return withWireConnection(port, async (connection) => {
     const records: ReadRecord[] = [];
-    for (let next = fromOffset; ; ) {
+    for (let next = fromOffset; ;) {
       const found = await fetchOnce(connection, topic, partition, next);
       for (const record of found.records) if (record.offset >= fromOffset) records.push(record);
       if (found.nextOffset >= found.highWatermark) return { ...found, records };

@@ -33,7 +33,7 @@ async function work(cluster: Cluster, seen: Map<string, number>): Promise<void> 
 
 async function ship(cluster: Cluster, id: string): Promise<void> {
   const options = { group: 'shipping' };
-  for (let count = 1; count > 0; ) {
+  for (let count = 1; count > 0;) {
     count = await cluster.transaction(id, (transaction) =>
       transaction.process('orders', options, ({ value }) => void transaction.send('parcels', { value })),
     );

@@ -22,7 +22,7 @@ async function metric(broker: TestBroker, name: string): Promise<number> {
 function countRecords(port: number, topic: string): Promise<number> {
   return withWireConnection(port, async (connection) => {
     let count = 0;
-    for (let fetchOffset = 0; ; ) {
+    for (let fetchOffset = 0; ;) {
       const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 1_000_000 }];
       const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic, partitions }], forgottenTopicsData: [] };
       const { responses } = await connection.call(apis.fetch, 11, request);

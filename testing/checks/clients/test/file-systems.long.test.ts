@@ -175,7 +175,7 @@ it.skipIf(!isMountable.btrfs).each([10_000, 100_000, 500_000])(
     await btrfs('quota', 'rescan', '-w', disk.path);
     for (const limit of ['8M', '16M', '24M', '32M']) {
       await btrfs('qgroup', 'limit', limit, disk.dataDir);
-      for (let refused = 0; refused < 3 * partitions.length; ) refused += await disk.write(bytes);
+      for (let refused = 0; refused < 3 * partitions.length;) refused += await disk.write(bytes);
       await btrfs('qgroup', 'limit', 'none', disk.dataDir);
       await disk.untilAccepted();
     }

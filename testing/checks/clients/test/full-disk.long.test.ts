@@ -77,7 +77,7 @@ it.skipIf(!mayMount)(
 
     // Some topics fit into pages that are there; what the metadata has no room for is refused.
     const created: string[] = [];
-    for (code = 'none'; code === 'none'; ) {
+    for (code = 'none'; code === 'none';) {
       const name = `late-${created.length}`;
       code = await refusal(createTopic(broker.port, name, 1, { timeoutMs: 500 }));
       if (code === 'none') created.push(name);

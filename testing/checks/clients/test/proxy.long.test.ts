@@ -72,7 +72,7 @@ it('the proxy of the README passes on APIs and versions that this package does n
   const received: Buffer[] = [];
   const server = createServer((socket) => {
     const cutter = createFrameCutter();
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       for (const frame of cutter.push(chunk)) {
         received.push(Buffer.from(frame));
         socket.write(Buffer.concat([Buffer.from('00000008', 'hex'), frame.subarray(4, 8), Buffer.from('done')]));

@@ -85,7 +85,7 @@ function withRetries(add: BudgetCase['add']): BudgetCase['add'] {
 /** Adds items in ever smaller steps until not even one fits, and returns that refusal. */
 async function fillUp(subject: Subject, add: BudgetCase['add'], items: number): Promise<string> {
   let count = Math.ceil(items / steps);
-  for (let added = 0; added < items; ) {
+  for (let added = 0; added < items;) {
     const refusal = await add(subject, 'clicks', count).then(() => undefined, String);
     if (refusal === undefined) added += count;
     else if (count === 1) return refusal;

@@ -16,7 +16,7 @@ export class AttackConnection {
   private constructor(socket: Socket) {
     this.#socket = socket;
     socket.on('error', () => {});
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       this.#count(chunk);
       this.#wake?.();
     });
@@ -64,7 +64,7 @@ export class AttackConnection {
   }
 
   #count(chunk: Buffer): void {
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       if (this.#skip > 0) {
         const taken = Math.min(this.#skip, chunk.length - at);
         this.#skip -= taken;

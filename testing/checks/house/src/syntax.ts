@@ -20,7 +20,7 @@ export interface Syntax {
 }
 
 /** Raw transfer is several times faster than JSON, but reserves 6 GiB of address space, which a small machine refuses. */
-const parserOptions = { range: false, experimentalRawTransfer: rawTransferSupported() && totalmem() > 8 * 2 ** 30 };
+const parserOptions = { range: false, rawTransfer: rawTransferSupported() && totalmem() > 8 * 2 ** 30 };
 
 const importTypes = new Set([
   'ImportDeclaration',

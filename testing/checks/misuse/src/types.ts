@@ -10,7 +10,7 @@ import {
   SymbolFlags,
   type Type,
   TypeFlags,
-} from 'typescript/unstable/sync';
+} from 'typescript/sync';
 
 export const repositoryRoot = join(import.meta.dirname, '../../../..');
 
@@ -195,7 +195,7 @@ export function openCompiler(files: readonly string[]): Compiler {
     JSON.stringify({ extends: join(repositoryRoot, 'tsconfig.base.json'), compilerOptions, files }),
   );
   const api = new API();
-  const project = api.updateSnapshot({ openProjects: [config] }).getProject(config);
+  const project = api.createSnapshot({ openProjects: [config] }).getConfiguredProject(config);
   rmSync(directory, { recursive: true });
   if (project === undefined) throw new Error(`the compiler does not open ${files.join(', ')}`);
   const { program, checker } = project;

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { API, type Symbol as Declaration, type Project, SymbolFlags } from 'typescript/unstable/sync';
+import { API, type Symbol as Declaration, type Project, SymbolFlags } from 'typescript/sync';
 
 /** Opens files with the compiler, as a strict program would. Nothing is checked until `read` asks for it. */
 export function withProject<Result>(
@@ -16,7 +16,7 @@ export function withProject<Result>(
   writeFileSync(config, JSON.stringify({ compilerOptions, files }));
   const api = new API();
   try {
-    const project = api.updateSnapshot({ openProjects: [config] }).getProject(config);
+    const project = api.createSnapshot({ openProjects: [config] }).getConfiguredProject(config);
     if (project === undefined) throw new Error(`the compiler does not open ${config}`);
     return read(project);
   } finally {

@@ -1,10 +1,5 @@
-import {
-  type Checker,
-  type Symbol as Declaration,
-  type Project,
-  SymbolFlags,
-  type Type,
-} from 'typescript/unstable/sync';
+import type { Node } from 'typescript/ast';
+import { type Checker, type Symbol as Declaration, type Project, SymbolFlags, type Type } from 'typescript/sync';
 import { exportsOf, withProject } from './compiler.ts';
 
 /** Where the compiler keeps the declarations of Array, Error and so on. */
@@ -59,7 +54,7 @@ function kindOf({ flags }: Declaration): Export['kind'] {
 function isTypeOnly(exported: Declaration, checker: Checker): boolean {
   for (let at: Declaration | undefined = exported; at !== undefined; at = checker.getImmediateAliasedSymbol(at)) {
     for (const handle of at.declarations) {
-      for (let node = handle.resolve(); node !== undefined; node = node.parent) {
+      for (let node: Node | undefined = handle.resolve(); node !== undefined; node = node.parent) {
         if ('isTypeOnly' in node && node.isTypeOnly === true) return true;
       }
     }

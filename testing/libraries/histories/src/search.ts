@@ -99,7 +99,7 @@ export class Search<State, Input, Output> {
 
   #takeWhatChangesNothing(taken: HistoryEvent[]): void {
     const key = this.#model.keyOf(this.#state);
-    for (let at = this.#events.first; at?.isCall === true; ) {
+    for (let at = this.#events.first; at?.isCall === true;) {
       const stepped = at.itsReturn === undefined ? undefined : this.#step(at);
       if (stepped === undefined || this.#model.keyOf(stepped.state) !== key) {
         at = at.next;

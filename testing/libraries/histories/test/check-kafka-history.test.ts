@@ -6,7 +6,7 @@ import {
   type KafkaHistory,
   type PlacedRecord,
 } from '@streambus-testing/histories';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 const partition = 'orders/0';
@@ -145,16 +145,16 @@ const anyHistory = fc
   });
 
 describe('any history', () => {
-  it('that Kafka allows has no anomalies', () => {
-    fc.assert(
+  it('that Kafka allows has no anomalies', async () => {
+    await fc.assert(
       fc.property(anyHistory, ({ values, events }) => {
         expect(kindsOf({ log: logOf(...values), events, groups: ['g'] })).toEqual([]);
       }),
     );
   });
 
-  it('whose log has lost its end, as after an unclean election: has lost writes and vanished reads', () => {
-    fc.assert(
+  it('whose log has lost its end, as after an unclean election: has lost writes and vanished reads', async () => {
+    await fc.assert(
       fc.property(anyHistory, fc.integer({ min: 1, max: 4 }), ({ values, events }, lost) => {
         const log = logOf(...values.slice(0, -lost));
         expect(kindsOf({ log, events, groups: ['g'] })).toEqual(['lost-write', 'vanished-read']);
@@ -162,8 +162,8 @@ describe('any history', () => {
     );
   });
 
-  it('whose log has a batch twice: has duplicates', () => {
-    fc.assert(
+  it('whose log has a batch twice: has duplicates', async () => {
+    await fc.assert(
       fc.property(anyHistory, fc.nat(), ({ values, events }, seed) => {
         const at = seed % values.length;
         const log = logOf(...values, values[at] ?? '');
@@ -172,8 +172,8 @@ describe('any history', () => {
     );
   });
 
-  it('of which one consumer was not given a record in the middle: has a skip, and what it never saw', () => {
-    fc.assert(
+  it('of which one consumer was not given a record in the middle: has a skip, and what it never saw', async () => {
+    await fc.assert(
       fc.property(anyHistory, fc.nat(), ({ values }, seed) => {
         const left = 1 + (seed % (values.length - 2));
         const events = values.flatMap((value, offset) => (offset === left ? [] : [read('one', offset, value)]));

@@ -8,7 +8,7 @@ import {
   type RegisterValue,
   registerModel,
 } from '@streambus-testing/histories';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 type RegisterOperation = Operation<RegisterInput, RegisterOutput | 'done'>;
@@ -190,9 +190,9 @@ describe('beside a check that tries every order', () => {
       operation(what, calledAt, duration === undefined ? undefined : calledAt + duration, { before }),
     );
 
-  it('it says the same of any history of up to six operations', () => {
+  it('it says the same of any history of up to six operations', async () => {
     const verdicts = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyOperation, { maxLength: 6 }), (operations) => {
         const expected = someOrderExplains(operations, undefined) ? 'linearizable' : 'violated';
         verdicts.add(expected);

@@ -163,7 +163,7 @@ function parseKey({ label, text }: PemBlock, { password, keyPassword = password 
 /** The intermediate CAs between a certificate and its root. The root is omitted, because clients have it. */
 function intermediatesOf(certificate: X509Certificate, others: readonly X509Certificate[]): readonly X509Certificate[] {
   const chain: X509Certificate[] = [];
-  for (let last = certificate; ; ) {
+  for (let last = certificate; ;) {
     const issuer = others.find((each) => each !== last && !chain.includes(each) && hasIssued(each, last));
     if (issuer === undefined || hasIssued(issuer, issuer)) return chain;
     chain.push(issuer);

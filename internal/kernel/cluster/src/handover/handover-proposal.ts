@@ -96,7 +96,7 @@ export class HandoverProposal {
   ): Promise<CommandAnswer> {
     this.#isTentative = false;
     const { store, clock, logger } = this.#dependencies;
-    for (let lateConflicts = 0, isFresh = false; ; ) {
+    for (let lateConflicts = 0, isFresh = false; ;) {
       const { plan, choice, guards, isLate } = await this.#awaitSuccessors(command, options, urgency);
       const sinceMs = clock.monotonicMs();
       // No leader was asked about a refused command, so it is never proposed: a later state could accept it.

@@ -138,7 +138,7 @@ function whenKnown(partition: Partition): Promise<void> {
 async function* loadBatches(partition: Partition): AsyncIterable<OffsetsLogBatch> {
   const startOffset = partition.logStartOffset;
   const endOffset = partition.highWatermark;
-  for (let fromOffset = startOffset; fromOffset < endOffset; ) {
+  for (let fromOffset = startOffset; fromOffset < endOffset;) {
     const { chunks, sizeBytes } = await partition.read({ fromOffset, maxBytes: loadBytes, minOneBatch: true });
     // Compaction removes records but keeps the offsets of the others.
     if (sizeBytes === 0) return;

@@ -81,7 +81,7 @@ function* partsOf(topics: readonly RequestedTopic[]): Generator<Part, void, unde
   let part: { readonly index: number; readonly topic: RequestedTopic }[] = [];
   let room = partitionsPerCommit;
   for (const [index, topic] of topics.entries()) {
-    for (let from = 0; from < topic.partitions.length; ) {
+    for (let from = 0; from < topic.partitions.length;) {
       const partitions = topic.partitions.slice(from, from + room);
       part.push({ index, topic: { ...topic, partitions } });
       from += partitions.length;

@@ -1,5 +1,5 @@
 import { type AccessRule, accessRuleKey, sortedMapOf } from '@streambus/metadata';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { operationCodes, patternCodes, permissionCodes, resourceTypeCodes } from '../responses/acl-codes.ts';
 import { knowsRegistryAcls, matcherOf, selectRules } from './acl-filter.ts';
@@ -26,8 +26,8 @@ const filter = fc.record({
   permissionType: fc.constantFrom(1, 2, 3),
 });
 
-it('selects the rules that Kafka’s ACL filters select', () => {
-  fc.assert(
+it('selects the rules that Kafka’s ACL filters select', async () => {
+  await fc.assert(
     fc.property(fc.array(rule, { maxLength: 60 }), filter, (rules, wanted) => {
       const stored = sortedMapOf(rules.map((each) => [accessRuleKey(each), each]));
       const isWanted = ({ pattern, resourceName, ...each }: AccessRule): boolean => {

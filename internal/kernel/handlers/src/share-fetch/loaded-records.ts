@@ -122,7 +122,7 @@ function locate(chunks: readonly Uint8Array[], aborted: readonly AbortedTransact
   const batches: LocatedBatch[] = [];
   const filter = new CommittedFilter(aborted);
   for (const chunk of chunks) {
-    for (let from = 0; from < chunk.length && batches.length < maxLoadedBatches; ) {
+    for (let from = 0; from < chunk.length && batches.length < maxLoadedBatches;) {
       const to = from + batchBytes(chunk, from);
       const firstOffset = batchBaseOffset(chunk, from);
       const isDelivered = filter.classify(chunk, from) === 'visible' && batchRecordCount(chunk, from) > 0;

@@ -152,7 +152,7 @@ function replicaLossOf({ config }: AdoptionServices, { topic, replicationFactor 
 /** A record that arrives after this check is as if it had followed the creation. */
 async function usageOf({ clock, replicaPositions }: AdoptionServices, topic: Topic): Promise<string | undefined> {
   const partitions = topic.partitions.map((_, partition) => ({ name: topic.name, partition }));
-  for (const endMs = clock.monotonicMs() + offsetsTimeoutMs; clock.monotonicMs() < endMs; ) {
+  for (const endMs = clock.monotonicMs() + offsetsTimeoutMs; clock.monotonicMs() < endMs;) {
     const ends = await replicaPositions.logEndOffsets(partitions);
     if ([...ends.values()].some((offset) => offset > 0)) return 'records have been written to it';
     if (ends.size === partitions.length) return undefined;

@@ -18,7 +18,7 @@ export async function endBeforeDamage(disk: Disk, { file: path, position }: LogD
   try {
     const buffer = Buffer.alloc(readBytes);
     let rest = buffer.subarray(0, 0);
-    for (let at = 0; at + headerBytes <= position; ) {
+    for (let at = 0; at + headerBytes <= position;) {
       if (rest.length < headerBytes) rest = buffer.subarray(0, await file.read(buffer, at));
       const sizeBytes = rest.length < headerBytes ? 0 : prefixBytes + rest.readInt32BE(lengthAt);
       at += sizeBytes;

@@ -159,7 +159,7 @@ export class ReplicaRebuilds {
   /** The offset up to which the replicas have the records without a gap. A later attempt continues there. */
   async #findEnd(replica: LostReplica, others: readonly number[], fromOffset: number): Promise<number> {
     let endOffset = this.#foundEnds.get(replica) ?? fromOffset;
-    for (let before = -1; endOffset > before && !this.#stopping.signal.aborted; ) {
+    for (let before = -1; endOffset > before && !this.#stopping.signal.aborted;) {
       before = endOffset;
       endOffset = Math.max(before, ...(await this.#findRecords(replica, others, before)).map(endOffsetOfBatches));
       this.#foundEnds.set(replica, endOffset);

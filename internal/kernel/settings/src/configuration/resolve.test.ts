@@ -120,9 +120,9 @@ describe('keys', () => {
 });
 
 describe('precedence', () => {
-  it('is flag, --set, environment, file, preset, default, whatever order the layers come in', () => {
+  it('is flag, --set, environment, file, preset, default, whatever order the layers come in', async () => {
     const kinds = configSourceKinds.filter((kind) => kind !== 'default');
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uniqueArray(fc.constantFrom(...kinds)),
         fc.constantFrom<ConfigKey>('node.id', 'log.retention.ms', 'num.partitions'),

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { parseConfigFile } from './json-file.ts';
 
 describe('a configuration file', () => {
-  it('has the values of JSON.parse, however it is formatted', () => {
+  it('has the values of JSON.parse, however it is formatted', async () => {
     const value = fc.oneof(
       fc.string(),
       fc.integer(),
@@ -12,7 +12,7 @@ describe('a configuration file', () => {
     );
     const member = fc.oneof(value, fc.constant(null), fc.array(value), fc.dictionary(fc.string(), value));
     const indent = fc.constantFrom(undefined, 2, '\t');
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.dictionary(fc.string(), member),
         indent,

@@ -29,9 +29,9 @@ describe('HOST:PORT', () => {
     expect(parseSocketAddress(text)).toBeUndefined();
   });
 
-  it('writes what it reads', () => {
+  it('writes what it reads', async () => {
     const host = fc.oneof(fc.domain(), fc.ipV4(), fc.ipV6());
-    fc.assert(
+    await fc.assert(
       fc.property(host, fc.nat(65535), (name, port) => {
         expect(parseSocketAddress(formatSocketAddress({ host: name, port }))).toEqual({ host: name, port });
       }),

@@ -10,11 +10,7 @@ import { StreamBusError, type StreamBusErrorOptions } from '@streambus/runtime';
  * - `BACKUP_WRONG_LOCATION`: the location is not, or no longer, the one that holds the cluster's backup.
  */
 export type BackupErrorCode =
-  | 'BACKUP_NOT_FOUND'
-  | 'BACKUP_DAMAGED'
-  | 'BACKUP_UNREADABLE'
-  | 'BACKUP_TARGET_FULL'
-  | 'BACKUP_WRONG_LOCATION';
+  'BACKUP_NOT_FOUND' | 'BACKUP_DAMAGED' | 'BACKUP_UNREADABLE' | 'BACKUP_TARGET_FULL' | 'BACKUP_WRONG_LOCATION';
 
 export class BackupError extends StreamBusError<BackupErrorCode> {
   static override readonly classId: string = '@streambus/backup/BackupError';

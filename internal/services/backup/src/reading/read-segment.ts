@@ -59,7 +59,7 @@ async function findBatch(
   fromPosition: number,
   isWanted: (bytes: Uint8Array, at: number) => boolean,
 ): Promise<{ readonly position: number; readonly sizeBytes: number } | undefined> {
-  for (let position = fromPosition; position < index.sizeBytes; ) {
+  for (let position = fromPosition; position < index.sizeBytes;) {
     const bytes = await read(position, leastBytes);
     let at = 0;
     while (at + batchHeaderBytes <= bytes.length) {

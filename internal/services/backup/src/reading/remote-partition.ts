@@ -191,7 +191,7 @@ export class RemotePartition {
   /** The first record of a piece with a timestamp at or after `timestampMs`. */
   async #findIn({ segment, fromOffset, toOffset }: Piece, timestampMs: number): Promise<TimestampedOffset | undefined> {
     const { cache, compression } = this.#dependencies;
-    for (let offset = fromOffset; offset < toOffset; ) {
+    for (let offset = fromOffset; offset < toOffset;) {
       const batch = await cache.use(segment, (cached) => findBatchByTime(cached, timestampMs, offset));
       if (batch === undefined) break;
       const found = await createRecordProcessor(compression).findTimestamp(batch, {

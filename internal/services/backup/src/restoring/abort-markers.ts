@@ -43,7 +43,7 @@ async function abortIn(file: DiskFile, offsets: Set<number>): Promise<void> {
   const buffer = new Uint8Array(readBytes);
   const size = await file.size();
   let [start, length] = [0, 0];
-  for (let position = 0; position + batchHeaderBytes <= size && offsets.size > 0; ) {
+  for (let position = 0; position + batchHeaderBytes <= size && offsets.size > 0;) {
     if (position < start || position + batchHeaderBytes > start + length) {
       start = position;
       length = await file.read(buffer, start);

@@ -94,7 +94,7 @@ export async function checkBatches(
 /** Follows the length fields. It never searches for a batch, because the value of a record can look like one. */
 async function findFrames(bytes: Uint8Array, turns: Turns): Promise<readonly Frame[]> {
   const frames: Frame[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     let end: number;
     try {
       end = nextBatch(bytes, at);

@@ -30,7 +30,7 @@ export async function* coordinatorBatches(
 ): AsyncGenerator<OffsetsLogBatch & { readonly timestampMs: number }, void, void> {
   // A read ends before batches that are still queued for the disk.
   await log.whenWritten(log.endOffset);
-  for (let fromOffset = log.startOffset; fromOffset < log.endOffset; ) {
+  for (let fromOffset = log.startOffset; fromOffset < log.endOffset;) {
     const read = await log.read({ fromOffset, maxBytes: readBytes });
     for (const { bytes, firstOffset } of framesIn(recordBatchFormat, read.chunks)) {
       const timestampMs = batchMaxTimestamp(bytes);

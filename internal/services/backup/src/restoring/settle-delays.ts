@@ -180,7 +180,7 @@ async function* batchesOf(
 ): AsyncGenerator<Uint8Array> {
   const log = await partition.log.open();
   await log.whenWritten(log.endOffset);
-  for (let fromOffset = Math.max(log.startOffset, firstOffset); fromOffset < toOffset; ) {
+  for (let fromOffset = Math.max(log.startOffset, firstOffset); fromOffset < toOffset;) {
     const { chunks, nextOffset } = await log.read({ fromOffset, maxBytes: readBytes });
     for (const frame of framesIn(recordBatchFormat, chunks)) if (frame.firstOffset < toOffset) yield frame.bytes;
     assert(nextOffset > fromOffset, 'a read below the end of a log makes progress');

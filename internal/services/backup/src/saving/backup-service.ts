@@ -238,7 +238,7 @@ export class BackupService {
   async #saveRemaining(): Promise<void> {
     const pass = (): Promise<boolean> => this.#passes.run(() => this.#saveNewest(true));
     // A round without segments is repeated once, since the segment task may have ended the backlog during the pass.
-    for (let idleRounds = 0; idleRounds < 2 && !(await pass()); ) {
+    for (let idleRounds = 0; idleRounds < 2 && !(await pass());) {
       this.#isDraining = true;
       let turn = 0;
       while (await this.#saveSegment(() => this.#partitions.backlogged(), turn)) turn++;

@@ -64,7 +64,7 @@ async function fill(client: ProtocolClient, topic: string, prefix: string) {
 async function readFrom(client: ProtocolClient, topic: string, fromOffset: number) {
   const values: (string | null)[] = [];
   const { offset: end = 0 } = { offset: await offsetOf(client, topic, -1) };
-  for (let offset = fromOffset; offset < end; ) {
+  for (let offset = fromOffset; offset < end;) {
     const { errorCode, records } = await fetchFrom(client, { topic, offset, partitionMaxBytes: 1500, maxWaitMs: 500 });
     expect(errorName(errorCode)).toBe('NONE');
     const found = recordsIn(records).filter((record) => record.offset >= offset);

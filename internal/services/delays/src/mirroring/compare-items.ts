@@ -45,7 +45,7 @@ export class FullComparison {
 
   async run(): Promise<void> {
     const { writer, maxBytes } = this.#dependencies;
-    for (let fromShard = 0; fromShard < shardCount; ) {
+    for (let fromShard = 0; fromShard < shardCount;) {
       const table = new Fingerprints(fromShard, maxBytes);
       const own = await this.#readOwn(table);
       const wanted = await this.#readSource(table);

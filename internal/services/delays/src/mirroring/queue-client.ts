@@ -111,7 +111,7 @@ export class QueueClient {
   /** Reads listed records with their values. Those that are gone meanwhile may be left out. */
   async *read(records: readonly Item[]): AsyncGenerator<readonly Item[]> {
     for (const [queue, own] of Map.groupBy(records, (item) => this.queueOf(item))) {
-      for (let at = 0; at < own.length; ) {
+      for (let at = 0; at < own.length;) {
         const { items, nextOffset } = await this.#ask('read', queue, { items: own.slice(at, at + maxItems) });
         yield items.map((item) => ({ ...item, queue }));
         at += Math.max(1, nextOffset);
@@ -123,7 +123,7 @@ export class QueueClient {
   async write(action: 'write' | 'release' | 'skip', items: readonly Item[]): Promise<readonly Item[]> {
     const refused: Item[] = [];
     for (const [queue, own] of Map.groupBy(items, (item) => this.queueOf(item))) {
-      for (let at = 0; at < own.length; ) {
+      for (let at = 0; at < own.length;) {
         const some = withinBytes(own.slice(at, at + maxItems), maxBytes, sizeOf);
         refused.push(...(await this.#ask(action, queue, { items: [...some] })).items);
         at += some.length;

@@ -176,7 +176,7 @@ async function* readAccepted(
 ): AsyncGenerator<readonly WaitingRecord[]> {
   const options = { topicId, clock, processor, maxBytes: readBytes, enoughRecords: Number.POSITIVE_INFINITY };
   const turns = createTurns(clock, undefined, 1);
-  for (let fromOffset = Math.max(sinceOffset, partition.earliestOffset); ; ) {
+  for (let fromOffset = Math.max(sinceOffset, partition.earliestOffset); ;) {
     const found = await findHeldBack(partition, fromOffset, options);
     if (found === undefined) return;
     const records = found.batches.flatMap((batch) => batch.records);

@@ -128,7 +128,7 @@ export class QueueLog {
   }
 
   async *#batches(endOffset: number, startOffset = 0): AsyncGenerator<Uint8Array> {
-    for (let fromOffset = Math.max(startOffset, this.#partition.logStartOffset); fromOffset < endOffset; ) {
+    for (let fromOffset = Math.max(startOffset, this.#partition.logStartOffset); fromOffset < endOffset;) {
       const { chunks, nextOffset } = await this.#partition.read({ fromOffset, maxBytes: loadBytes, minOneBatch: true });
       if (nextOffset <= fromOffset) return;
       for (const batch of batchesIn(chunks)) {
@@ -150,7 +150,7 @@ export class QueueLog {
       else found.set(offset, recent);
     }
     const sorted = Float64Array.from(wanted).sort();
-    for (let at = 0; at < sorted.length; ) {
+    for (let at = 0; at < sorted.length;) {
       const fromOffset = sorted[at] ?? 0;
       const read = await this.#partition.read({ fromOffset, maxBytes: bytesToRead(sorted, at), minOneBatch: true });
       for (at++; (sorted[at] ?? Number.POSITIVE_INFINITY) < read.nextOffset; at++);

@@ -6,7 +6,7 @@ import { checkNewCron, checkSteps, isExtended, parseCron } from './cron.ts';
 function timesOf(expression: string, timeZone: string, after: string, count: number): string[] {
   const cron = parseCron(expression, timeZone);
   const found: string[] = [];
-  for (let ms = Date.parse(after); found.length < count; ) {
+  for (let ms = Date.parse(after); found.length < count;) {
     ms = cron.next(ms) ?? Number.NaN;
     found.push(new Date(ms).toISOString().slice(0, 16));
   }

@@ -16,7 +16,7 @@ export interface CronTimes {
 /** Returns the last time up to `untilMs`. It bisects, because there may be millions. @param firstMs - a time up to then */
 export function latestTime(times: CronTimes, firstMs: number, untilMs: number): number {
   let latestMs = firstMs;
-  for (let highMs = untilMs; latestMs < highMs; ) {
+  for (let highMs = untilMs; latestMs < highMs;) {
     const middleMs = Math.floor((latestMs + highMs) / 2);
     const nextMs = times.next(middleMs);
     if (nextMs !== undefined && nextMs <= untilMs) latestMs = nextMs;

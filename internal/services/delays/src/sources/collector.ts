@@ -117,7 +117,7 @@ export class Collector {
     await this.ready;
     for await (const records of findDeliveredSince(this.#dependencies.partition, fromOffset, this.#dependencies)) {
       // The position stays as it is, but the queue accepts records only at its current one.
-      for (let at: Position = this.#stored, isStored = false; !isStored; ) {
+      for (let at: Position = this.#stored, isStored = false; !isStored;) {
         const { error, position } = await this.#forward({
           from: at,
           to: { offset: at.offset, count: at.count },

@@ -60,7 +60,7 @@ export async function* readDeliveries(
   dependencies: Pick<Dependencies, 'clock' | 'processor'>,
 ): AsyncGenerator<readonly Delivered[]> {
   const turns = createTurns(dependencies.clock, undefined, 1);
-  for (let fromOffset = Math.max(sinceOffset, partition.earliestOffset); fromOffset < partition.highWatermark; ) {
+  for (let fromOffset = Math.max(sinceOffset, partition.earliestOffset); fromOffset < partition.highWatermark;) {
     const { chunks, nextOffset } = await partition.read({ fromOffset, maxBytes: readBytes, minOneBatch: true });
     const found: (readonly Delivered[])[] = [];
     for (const batch of batchesIn(chunks)) found.push(await deliveredIn(batch, dependencies.processor));

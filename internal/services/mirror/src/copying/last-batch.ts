@@ -83,7 +83,7 @@ function originOf(batch: Uint8Array): string {
 /** The start offsets of the leader epochs in received batches. Call it before appending, which rewrites the epochs. */
 export function receivedEpochs(records: Uint8Array): readonly { readonly epoch: number; readonly endOffset: number }[] {
   const epochs: { readonly epoch: number; readonly endOffset: number }[] = [];
-  for (let at = 0; at + batchHeaderBytes <= records.length; ) {
+  for (let at = 0; at + batchHeaderBytes <= records.length;) {
     const sizeBytes = batchBytes(records, at);
     // A corrupt size would point past the end, or backwards.
     if (sizeBytes < batchHeaderBytes || at + sizeBytes > records.length) break;

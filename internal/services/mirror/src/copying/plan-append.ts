@@ -38,7 +38,7 @@ export function planAppend(
   const missing = new Set<string>();
   let tracker: TransactionTracker | undefined;
   let endAt = records.length;
-  for (let at = 0; at + batchHeaderBytes <= records.length && missing.size < maxNotesAtOnce; ) {
+  for (let at = 0; at + batchHeaderBytes <= records.length && missing.size < maxNotesAtOnce;) {
     const nextAt = at + batchBytes(records, at);
     // The log refuses a batch with a damaged size, and everything after it.
     if (nextAt < at + batchHeaderBytes || nextAt > records.length) break;

@@ -93,7 +93,7 @@ interface Span extends Gap {
 
 function* spansOf(records: Uint8Array, firstOffset: number): Generator<Span> {
   let fromOffset = firstOffset;
-  for (let at = 0; at + batchHeaderBytes <= records.length; ) {
+  for (let at = 0; at + batchHeaderBytes <= records.length;) {
     const sizeBytes = batchBytes(records, at);
     if (sizeBytes < batchHeaderBytes || at + sizeBytes > records.length) return;
     const toOffset = batchLastOffset(records, at) + 1;

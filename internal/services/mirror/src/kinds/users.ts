@@ -51,7 +51,7 @@ export const users: ItemKind = {
 /** @returns undefined if the mirror's user may not read them */
 async function readCredentials(broker: AdminTransport): Promise<Items | undefined> {
   const found = new Map<string, string>();
-  for (let after = ''; ; ) {
+  for (let after = ''; ;) {
     const { errorCode, credentials } = await broker.call('any', exportUsers, { after }, { version: 0 });
     if (errorCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED) return undefined;
     if (errorCode !== 0) throw protocolError('cannot read the credentials of users', errorCode);

@@ -91,7 +91,7 @@ export class Comparison implements Disposable {
   async status(isThorough: boolean, catchUpMs = 0): Promise<Verdict> {
     const { clock } = this.#dependencies;
     const reading = await this.#read();
-    for (const untilMs = clock.monotonicMs() + catchUpMs; clock.monotonicMs() < untilMs; ) {
+    for (const untilMs = clock.monotonicMs() + catchUpMs; clock.monotonicMs() < untilMs;) {
       const { missing, partitions } = this.#verdict(reading, await this.#report(false), [], {
         isOlderThanSource: false,
       });

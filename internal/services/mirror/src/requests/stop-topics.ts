@@ -248,7 +248,7 @@ async function collect(
 ): Promise<Partitions> {
   const partitions = new Map<string, ReportedPartition>();
   const untilMs = clock.monotonicMs() + leaderTimeoutMs;
-  for (let left = topics; left.length > 0; ) {
+  for (let left = topics; left.length > 0;) {
     const names = left.map(({ name }) => name);
     for (const partition of (await reports.ask(action, mirror, names, options)).partitions)
       if (!partitions.has(nameOf(partition))) partitions.set(nameOf(partition), partition);

@@ -47,7 +47,7 @@ export class CachedBatch {
     const baseOffset = batchBaseOffset(batch);
     const ranges = new Ranges();
     let count = 0;
-    for (const cursor = createRecordCursor(section); count < offsets.length && cursor.next(); ) {
+    for (const cursor = createRecordCursor(section); count < offsets.length && cursor.next();) {
       if (baseOffset + cursor.offsetDelta !== offsets[count]) continue;
       this.#bounds.push(batchHeaderBytes + ranges.add(cursor.start, cursor.end));
       count++;

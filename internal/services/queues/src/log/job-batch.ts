@@ -41,7 +41,7 @@ export class JobBatch {
 
   #copyRecords(section: Uint8Array, offsets: readonly number[]): Uint8Array {
     const records: Uint8Array[] = [];
-    for (const cursor = createRecordCursor(section); records.length < offsets.length && cursor.next(); )
+    for (const cursor = createRecordCursor(section); records.length < offsets.length && cursor.next();)
       if (this.baseOffset + cursor.offsetDelta === offsets[records.length])
         records.push(section.subarray(cursor.start, cursor.end));
     return Buffer.concat(records);
@@ -60,7 +60,7 @@ export class JobBatch {
     const slice = (start: number, bytes: number): Uint8Array | null =>
       bytes < 0 ? null : section.subarray(start, start + bytes);
     const found: KafkaRecord[] = [];
-    for (const cursor = createRecordCursor(section); found.length < offsets.length && cursor.next(); ) {
+    for (const cursor = createRecordCursor(section); found.length < offsets.length && cursor.next();) {
       const offset = this.baseOffset + cursor.offsetDelta;
       if (offset !== offsets[found.length]) continue;
       found.push({

@@ -9,7 +9,7 @@ it('reads the options once for each run of jobs with equal headers', () => {
   const section = encodeRecordBatch(records).subarray(batchHeaderBytes);
   const reader = new JobOptionsReader(section, 0);
   const options: JobOptions[] = [];
-  for (const cursor = createRecordCursor(section); cursor.next(); ) options.push(reader.read(cursor));
+  for (const cursor = createRecordCursor(section); cursor.next();) options.push(reader.read(cursor));
   expect(options.map(({ maxAttempts }) => maxAttempts)).toEqual([2, 2, 3, 0, 3]);
   expect(options[1]).toBe(options[0]);
 });

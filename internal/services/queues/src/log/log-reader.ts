@@ -45,7 +45,7 @@ export class LogReader {
     for (let end = this.#partition.highWatermark, size = 64; end > this.#partition.earliestOffset; size *= 4) {
       const start = Math.max(this.#partition.earliestOffset, end - size);
       let found: Uint8Array | undefined;
-      for (let offset = start; offset < end; ) {
+      for (let offset = start; offset < end;) {
         signal.throwIfAborted();
         const { batches, nextOffset, release } = await this.read(offset);
         const last = batches.findLast((batch) => decodeStateBatch(batch)?.checkpoint !== undefined);
@@ -63,7 +63,7 @@ export class LogReader {
   /** The first checkpoint whose writer had applied the log below an offset. */
   async checkpointAfter(offset: number): Promise<Checkpoint | undefined> {
     const turns = createTurns(this.#clock);
-    for (let next = Math.max(offset, this.#partition.earliestOffset); next < this.#partition.highWatermark; ) {
+    for (let next = Math.max(offset, this.#partition.earliestOffset); next < this.#partition.highWatermark;) {
       const { batches, nextOffset, release } = await this.read(next);
       const first = batches.find((batch) => (decodeStateBatch(batch)?.checkpoint?.appliedOffset ?? -1) >= offset);
       const found = first && Buffer.from(first);

@@ -295,7 +295,7 @@ export class JobRows<Key extends NamedKey = NamedKey> {
 
   /** The rows from an offset on, in order: those in one state, or all that are not gone. Rows may change meanwhile. */
   *from(offset: number, state?: RowState): Generator<number, void> {
-    for (let row = this.#lowerBound(offset); row < this.#nextRow; ) {
+    for (let row = this.#lowerBound(offset); row < this.#nextRow;) {
       const states = this.#pages[this.#indexOf(row)]?.state;
       const start = slotOf(row);
       const slot = states === undefined ? -1 : nextSlot(states, start, state);
@@ -336,7 +336,7 @@ function nextSlot(states: Uint8Array, from: number, wanted: RowState | undefined
 /** The number of values below a limit, among the first `length` of an ascending array. */
 export function countBelow(sorted: ArrayLike<number>, length: number, limit: number): number {
   let low = 0;
-  for (let high = length; low < high; ) {
+  for (let high = length; low < high;) {
     const middle = (low + high) >>> 1;
     if ((sorted[middle] ?? 0) < limit) low = middle + 1;
     else high = middle;

@@ -46,7 +46,7 @@ export class ListingIndex {
   /** Adds the rows of a key together, because searches all over the index would mostly miss the CPU's cache. */
   *#build(): Generator<void, void> {
     const unseen = this.#rows.from(0);
-    for (let count = rowsPerGroup; count === rowsPerGroup; ) {
+    for (let count = rowsPerGroup; count === rowsPerGroup;) {
       const byKey = new Map<string | undefined, number[]>();
       for (count = 0; count < rowsPerGroup; count++) {
         const { done, value: row } = unseen.next();
@@ -90,7 +90,7 @@ export class ListingIndex {
   #originAfter(selection: Selection, skip: number): number {
     const remaining = this.count(selection) - skip;
     let low = 0;
-    for (let high = selection.belowOrigin; low < high; ) {
+    for (let high = selection.belowOrigin; low < high;) {
       const middle = low + Math.floor((high - low) / 2);
       if (this.count({ ...selection, belowOrigin: middle }) < remaining) low = middle + 1;
       else high = middle;

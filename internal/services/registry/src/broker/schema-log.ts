@@ -110,7 +110,7 @@ async function* readAll(
     if (identityOf(store) !== identity) replaced.abort();
   });
   try {
-    for (let nextOffset = 0; !replaced.signal.aborted; ) {
+    for (let nextOffset = 0; !replaced.signal.aborted;) {
       const part = await follow(context, nextOffset, AbortSignal.any([signal, replaced.signal]));
       if (part === undefined) continue;
       if (part.endOffset < nextOffset) return;

@@ -92,7 +92,7 @@ export class SchemaChecks {
     const needsSchemas = request.decodes || parts.some((part) => strategyOf(configs, part) !== 'TopicNameStrategy');
     const context = contextOfTopic(configs) ?? defaultContext;
     const recent = needsSchemas ? await this.#findRecent(topic, context) : [];
-    for (let schemas = recent; ; ) {
+    for (let schemas = recent; ;) {
       const result = await this.#dependencies.pool.run(client, 'checkBatch', batch, { ...request, schemas });
       // Each unknown id is a request to the leader, which may have to time out.
       let { misfits, missing } = await this.#compare(topic, configs, result.used, needsSchemas, 1);

@@ -63,7 +63,7 @@ function describeEngineLimit(error: Error): string | undefined {
 
 /** Fills the target. @returns false at the end of the input */
 function receive(target: Uint8Array): boolean {
-  for (let at = 0; at < target.length; ) {
+  for (let at = 0; at < target.length;) {
     const count = whenReady(() => readSync(0, target, at, target.length - at, null));
     if (count === 0) return false;
     at += count;
@@ -77,7 +77,7 @@ function send(reply: WorkReply): void {
     const message = `the result has ${frame.length} bytes; the maximum is ${maxReplyBytes}`;
     frame = encodeFrame({ error: { code: 'SCHEMA_TOO_COMPLEX', message } });
   }
-  for (let at = 0; at < frame.length; ) at += whenReady(() => writeSync(1, frame, at));
+  for (let at = 0; at < frame.length;) at += whenReady(() => writeSync(1, frame, at));
 }
 
 /** A pipe is non-blocking once the runtime has opened it as a stream, as Node does with stdout. */

@@ -60,7 +60,7 @@ export async function createPartitionSource(options: PartitionSourceOptions): Pr
   };
   const take = async (): Promise<readonly ConsumedRecord[]> => {
     const records: ConsumedRecord[] = [];
-    for (let bytes = 0; bytes < maxTakenBytes; ) {
+    for (let bytes = 0; bytes < maxTakenBytes;) {
       const batch = fetcher.take();
       if (batch === undefined) break;
       const last = exitOnEnd ? open.get(batch.source)?.to : undefined;

@@ -10,7 +10,7 @@ import type { PartitionReplicas } from '@streambus/metadata';
  */
 export async function readTargetReplicas(transport: AdminTransport): Promise<readonly PartitionReplicas[]> {
   const targets = new Map<string, readonly number[]>();
-  for (let before = await readMetadata(transport); ; ) {
+  for (let before = await readMetadata(transport); ;) {
     const earlier = new Map(before.partitions.map((each) => [partitionName(each), each.replicas.join()]));
     const moving = new Map((await listReassignments(transport)).map((each) => [partitionName(each), each.replicas]));
     const after = await readMetadata(transport);

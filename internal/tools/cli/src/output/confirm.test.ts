@@ -5,7 +5,7 @@ import { confirmOnTerminal } from './confirm.ts';
 
 const ask = async (response: string | undefined, options = {}): Promise<string> => {
   const stdin = Object.assign(new PassThrough(), { isTTY: response !== undefined });
-  const stderr = new PassThrough();
+  const stderr = new PassThrough({ encoding: 'utf8' });
   stdin.end(`${response}\n`);
   const context = { stdin, stderr } as unknown as CliContext;
   await confirmOnTerminal(context, options, ['orders', 'a\nb'], (what) => `Delete ${what}?`);

@@ -259,7 +259,7 @@ function splitRow(text: string, separator: string | undefined, isPadded: boolean
     while (text[at] === ' ' && separator !== ' ') at++;
     return at;
   };
-  for (let at = 0; at <= text.length; ) {
+  for (let at = 0; at <= text.length;) {
     const start = skipSpaces(at);
     if (text[start] !== '"') {
       const found = separator === undefined ? -1 : text.indexOf(separator, at);

@@ -119,7 +119,7 @@ function readStream(stream: Readable, stop: AbortSignal | undefined): Readable {
 async function* readChunks(disk: Disk, path: string): AsyncGenerator<Buffer> {
   const file = await disk.open(path, 'read');
   try {
-    for (let at = 0; ; ) {
+    for (let at = 0; ;) {
       // Records are views of a chunk until they are sent.
       const chunk = Buffer.allocUnsafeSlow(chunkBytes);
       const length = await file.read(chunk, at);

@@ -38,11 +38,11 @@ describe('a record as a line of JSON', () => {
     expect([shown(null), shown(Buffer.alloc(0))]).toEqual([null, '']);
   });
 
-  it('is read back as the same record, whatever bytes and numbers it has', () => {
+  it('is read back as the same record, whatever bytes and numbers it has', async () => {
     const bytes = fc.oneof(fc.uint8Array(), fc.string()).map((each) => Buffer.from(each as Uint8Array));
     const maybe = fc.option(bytes);
     const int64 = fc.bigInt({ min: 0n, max: 2n ** 63n - 1n });
-    fc.assert(
+    await fc.assert(
       fc.property(maybe, maybe, fc.array(fc.tuple(bytes, maybe)), int64, (key, value, headers, timestamp) => {
         const line = formatJsonLine({ topic: 't', partition: 7, offset: timestamp, key, value, headers, timestamp });
         const origin = { topic: 't', partition: 7, offset: timestamp < 2n ** 53n ? Number(timestamp) : timestamp };

@@ -5,7 +5,7 @@ import { createProgress } from './progress.ts';
 
 function setUp(isTerminal: boolean) {
   const clock = createManualClock();
-  const stderr = Object.assign(new PassThrough(), { isTTY: isTerminal });
+  const stderr = Object.assign(new PassThrough({ encoding: 'utf8' }), { isTTY: isTerminal });
   return { clock, shown: () => String(stderr.read() ?? ''), context: { clock, stderr } };
 }
 

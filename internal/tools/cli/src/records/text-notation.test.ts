@@ -31,12 +31,12 @@ it('writes the lines of kafka-console-consumer', () => {
   );
 });
 
-it('reads what it has written, as long as no part has a separator in it', () => {
+it('reads what it has written, as long as no part has a separator in it', async () => {
   const both = notation(['headers', 'key', 'value'], { nullText: '-' });
   const [read, write] = [createTextReader(both), createTextWriter(both, '')];
   const word = fc.stringMatching(/^[a-zü]{1,5}$/).map((text) => Buffer.from(text));
   const maybe = fc.option(word);
-  fc.assert(
+  await fc.assert(
     fc.property(maybe, maybe, fc.array(fc.tuple(word, maybe)), (key, value, headers) => {
       expect(read(write({ ...record, key, value, headers }))).toEqual({ key, value, headers });
     }),

@@ -152,7 +152,7 @@ it.each([
   ['secret \r\n', {}, 'secret ', /ends with a space/],
   ['secret', { STREAMBUS_BOOTSTRP: 'a:1' }, 'secret', /did you mean STREAMBUS_BOOTSTRAP\?/],
 ])('warns of a likely mistake in the password %j or the variables %j', async (text, environment, password, warning) => {
-  const [stdin, stderr] = [new PassThrough().end(text), new PassThrough()];
+  const [stdin, stderr] = [new PassThrough().end(text), new PassThrough({ encoding: 'utf8' })];
   const context = { disk: createMemoryDisk(), environment, stdin, stderr };
   expect((await readSecurity({ user: 'a', passwordFile: '-' }, context)).credentials).toEqual({ user: 'a', password });
   expect(String(stderr.read() ?? '')).toMatch(warning);

@@ -245,7 +245,7 @@ async function findSorted(
     return { page, total, next: isLast ? null : (page.at(-1)?.name ?? null) };
   }
   const all: FoundTopic[] = [];
-  for (let isWhole = false; !isWhole; ) {
+  for (let isWhole = false; !isWhole;) {
     const { topics, total, isLast } = await find(cluster, { ...query, after: all.at(-1)?.name, limit: 1000 });
     if (total > maxSortedTopics) {
       const message = `${total} topics match; at most ${maxSortedTopics} can be sorted: search for a part of their names`;

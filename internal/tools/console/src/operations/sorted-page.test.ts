@@ -5,7 +5,7 @@ const sizes: Readonly<Record<string, number | null>> = { a: 7, b: null, c: 9, d:
 
 function readAll(rankOf: (name: string) => string | number | null, descending: boolean): readonly string[] {
   const found: string[] = [];
-  for (let after: string | undefined; ; ) {
+  for (let after: string | undefined; ;) {
     const { page, next } = sortedPage(Object.keys(sizes), (name) => name, rankOf, { after, limit: 2, descending });
     found.push(...page);
     if (next === null) return found;

@@ -50,7 +50,7 @@ export interface TopicState {
 export async function readTopicStates(cluster: ClusterClient): Promise<readonly TopicState[]> {
   const states: TopicState[] = [];
   const request = { search: '', limit: topicsPerPage, includeInternal: false, onlyProblems: false };
-  for (let after: string | null = null, isLast = false; !isLast; ) {
+  for (let after: string | null = null, isLast = false; !isLast;) {
     const page = await cluster.call('any', findTopics, { ...request, after });
     const names: readonly string[] = page.topics.map(({ name }) => name);
     const { topics, partitions: all } = await readMetadata(cluster, names);

@@ -143,7 +143,7 @@ export async function visitRecords(
   await turns.next();
   const filter = new CommittedFilter(abortedTransactions);
   let position = from;
-  for (let at = 0; at < bytes.length && position < to; ) {
+  for (let at = 0; at < bytes.length && position < to;) {
     const end = nextBatch(bytes, at);
     const batch = bytes.subarray(at, end);
     at = end;

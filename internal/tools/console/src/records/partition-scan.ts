@@ -124,7 +124,7 @@ export class PartitionScan {
     let readBytes = 0;
     let firstTimeMs: number | undefined;
     let keptFrom: number | undefined;
-    for (let at = from; at < to; ) {
+    for (let at = from; at < to;) {
       const batches = await this.#read(at);
       if (batches === undefined || batches.bytes.length === 0) break;
       readBytes += batches.bytes.length;

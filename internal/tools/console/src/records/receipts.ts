@@ -104,7 +104,7 @@ export class Receipts {
     const epoch = batchPartitionLeaderEpoch((await this.#fetch(partition, end - 1, 1)).bytes);
     const log = { id: `${partition.topicId} ${partitionName(partition)} ${epoch}`, from: start, to: end };
     await this.#ports.index.lookUp(log, times, async ({ from: first, to }, visit) => {
-      for (let from = first; from < to; ) {
+      for (let from = first; from < to;) {
         const batches = await this.#fetch(partition, from, maxFetchBytes);
         const span = { partition: partition.partition, from, to };
         from = await visitRecords(this.#ports, batches, span, ({ value, offset, size }) => {

@@ -63,7 +63,7 @@ export async function* saveRecords(
   let first: RecordPage | undefined;
   const begun = new Set<number>();
   // One more record proves that the limit cuts the file short.
-  for (let missing = strict === 'true' ? limit + 1 : limit; missing > 0; ) {
+  for (let missing = strict === 'true' ? limit + 1 : limit; missing > 0;) {
     const deleted = new Map<number, number>();
     const part = { ...search, limit: Math.min(missing, recordsAtOnce) };
     const page = await searchRecords(cluster, decode, topic, part, (id, at) => deleted.set(id, at));

@@ -61,8 +61,7 @@ export function sharesMachine(broker: PlannedBroker, all: readonly PlannedBroker
 
 /** The brokers with which a new cluster begins, or the broker through which another one joins. */
 export type ClusterStart =
-  | { readonly begins: readonly PlannedBroker[] }
-  | { readonly joins: PresentBroker; readonly sharesMachine: boolean };
+  { readonly begins: readonly PlannedBroker[] } | { readonly joins: PresentBroker; readonly sharesMachine: boolean };
 
 const at = (port: number, host: string): string => formatSocketAddress({ host, port });
 

@@ -134,7 +134,7 @@ export function sizeOf({ key, value, headers }: KafkaRecord): number {
 
 async function* readCommitted(partition: number, startOffset: number, copy: RecordSource) {
   const { plan, compression, signal } = copy;
-  for (let offset = startOffset; ; ) {
+  for (let offset = startOffset; ;) {
     signal.throwIfAborted();
     const { records, abortedTransactions, highWatermark, lastStableOffset } = await fetch(partition, offset, copy);
     if (lastStableOffset < highWatermark) {

@@ -201,7 +201,7 @@ async function negotiate(
 ) {
   const notes: string[] = [];
   let remoteNote: string | undefined;
-  for (let replicas = wantedReplicas; ; ) {
+  for (let replicas = wantedReplicas; ;) {
     try {
       const effective = await validate(link, { name, partitions, replicas }, settings);
       if (replicas < wantedReplicas)

@@ -57,7 +57,7 @@ export async function readSavedJobs(name: string, { link }: ClusterAccess, signa
   let keptIds = 0;
   for (const partition of (await withRetries(link, what, (transport) => findQueue(transport, name))).partitions) {
     const forEachJob = async (state: StoredJobState, visit: (job: ListedJob) => void): Promise<void> => {
-      for (let fromOffset = 0; fromOffset >= 0; ) {
+      for (let fromOffset = 0; fromOffset >= 0;) {
         signal.throwIfAborted();
         const page = { state: storedJobStates.indexOf(state), fromOffset, limit: pageJobs };
         const { jobs, nextOffset } = await withRetries(link, what, (transport) =>

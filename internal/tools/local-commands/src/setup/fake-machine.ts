@@ -32,7 +32,7 @@ export class FakeMachine implements Machine {
       return network.connect(address, options);
     },
   };
-  readonly stdout: PassThrough = new PassThrough({ highWaterMark: 1 << 20 });
+  readonly stdout: PassThrough = new PassThrough({ encoding: 'utf8', highWaterMark: 1 << 20 });
   readonly facts: Map<string, Partial<PathFacts>> = new Map<string, Partial<PathFacts>>();
   readonly ids: Map<string, number> = new Map([['passwd 0', 0]]);
   /** The programs that changed something, or ran as the broker. */

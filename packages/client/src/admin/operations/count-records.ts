@@ -18,7 +18,7 @@ const maxPreviewBytes = 8 * 1024 * 1024;
 
 /** Yields the offsets of the committed records in a range, for each fetch. An open transaction ends it early. */
 async function* scan(transport: AdminTransport, partition: LedPartition, { from, to }: OffsetRange, attempts?: number) {
-  for (let next = from; next < to; ) {
+  for (let next = from; next < to;) {
     const at = next;
     const { bytes, abortedTransactions } = await fetchBatches(transport, partition, at, {
       maxBytes,

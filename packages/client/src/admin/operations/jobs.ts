@@ -411,7 +411,7 @@ export async function changeSelected(
 ): Promise<ChangeCounts> {
   const total = { changed: 0, skipped: 0 };
   for (const led of queue.partitions) {
-    for (let fromOffset = 0; fromOffset >= 0; ) {
+    for (let fromOffset = 0; fromOffset >= 0;) {
       const { changed, skipped, nextOffset } = await callQueue(transport, led, action, { ...filter, fromOffset });
       total.changed += changed;
       total.skipped += skipped;

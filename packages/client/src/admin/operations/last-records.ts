@@ -70,7 +70,7 @@ async function countRecords(
 ): Promise<{ readonly first: number; readonly batches: CountedBatch[] }> {
   const batches: CountedBatch[] = [];
   let first = from;
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const fetched = await fetch(at);
     let next = at;
     for (const batch of completeBatches(fetched.bytes)) {
@@ -88,7 +88,7 @@ async function countRecords(
 
 /** The last batch of a Fetch response may be truncated. */
 export function* completeBatches(bytes: Uint8Array): Generator<Uint8Array> {
-  for (let at = 0; bytes.length - at >= batchHeaderBytes; ) {
+  for (let at = 0; bytes.length - at >= batchHeaderBytes;) {
     const end = at + batchBytes(bytes, at);
     if (end > bytes.length) return;
     yield bytes.subarray(at, end);
@@ -140,7 +140,7 @@ export async function timestampAt(
   partition: LedPartition,
   offset: number,
 ): Promise<number | undefined> {
-  for (let at = offset; ; ) {
+  for (let at = offset; ;) {
     // A broker sends the first batch whole, however small the limit is.
     const fetched = await fetchBatches(transport, partition, at, { maxBytes: 1, committed: false });
     const [batch] = completeBatches(fetched.bytes);

@@ -356,7 +356,7 @@ export class ClassicMembership implements Membership {
       isOver = true;
       this.#pause.poke();
     });
-    for (let waitMs = heartbeatMs; !isOver; ) {
+    for (let waitMs = heartbeatMs; !isOver;) {
       await this.#pause.wait(waitMs);
       if (isOver) break;
       waitMs = await this.#heartbeat().then(

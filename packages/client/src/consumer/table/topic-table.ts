@@ -243,7 +243,7 @@ export class TopicTable implements LiveTable<unknown, unknown> {
     };
     signal?.addEventListener('abort', close, { once: true });
     try {
-      for (let reading: PartitionReading | undefined; reading !== this.#reading; ) {
+      for (let reading: PartitionReading | undefined; reading !== this.#reading;) {
         reading = this.#reading;
         await this.#read(reading)
           .finally(() => reading?.end())

@@ -64,14 +64,14 @@ export interface ConnectionEvent {
   readonly error?: unknown;
 }
 
-export const sendChannel: TracingChannel<unknown, SendEvent> = tracingChannel('streambus:client:send');
-export const sendAllChannel: TracingChannel<unknown, SendAllEvent> = tracingChannel('streambus:client:sendAll');
-export const processChannel: TracingChannel<unknown, ProcessEvent> = tracingChannel('streambus:client:process');
+export const sendChannel: TracingChannel<SendEvent, unknown> = tracingChannel('streambus:client:send');
+export const sendAllChannel: TracingChannel<SendAllEvent, unknown> = tracingChannel('streambus:client:sendAll');
+export const processChannel: TracingChannel<ProcessEvent, unknown> = tracingChannel('streambus:client:process');
 export const requestChannel: Channel = channel('streambus:client:request');
 export const connectionChannel: Channel = channel('streambus:client:connection');
 
 /** Not all runtimes have `hasSubscribers` on a tracing channel. */
-export function isObserved<Event extends object>(tracing: TracingChannel<unknown, Event>): boolean {
+export function isObserved<Event extends object>(tracing: TracingChannel<Event, unknown>): boolean {
   const { start, end, asyncStart, asyncEnd, error } = tracing;
   return (
     start.hasSubscribers ||
@@ -84,7 +84,7 @@ export function isObserved<Event extends object>(tracing: TracingChannel<unknown
 
 /** Runs an operation, and publishes its start and its end if the channel has subscribers. */
 export function traced<Event extends object, Result>(
-  tracing: TracingChannel<unknown, Event>,
+  tracing: TracingChannel<Event, unknown>,
   event: Event,
   operation: () => Promise<Result>,
 ): Promise<Result> {

@@ -1,5 +1,5 @@
 import { isFull } from '@streambus/runtime/seeds';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { finishSteps } from '../../../test/finish-steps.ts';
 import type { Assignment, AssignmentMember, PartitionsByTopic, Assignor as SteppedAssignor } from './assignor.ts';
@@ -106,8 +106,8 @@ function expectNoMove(assignor: Assignor, { topics, after }: Case, assignment: A
 const runs = { numRuns: isFull() ? 150 : 50 };
 
 describe('uniform', () => {
-  it('spreads equal subscriptions evenly with as few moves as possible', () => {
-    fc.assert(
+  it('spreads equal subscriptions evenly with as few moves as possible', async () => {
+    await fc.assert(
       fc.property(cases(true), (group) => {
         const { first, second } = assignTwice(uniform, group);
         expectValid(group, second);
@@ -121,8 +121,8 @@ describe('uniform', () => {
     );
   });
 
-  it('spreads different subscriptions as evenly as any assignment could', () => {
-    fc.assert(
+  it('spreads different subscriptions as evenly as any assignment could', async () => {
+    await fc.assert(
       fc.property(cases(false), (group) => {
         const { second } = assignTwice(uniform, group);
         expectValid(group, second);
@@ -230,8 +230,8 @@ describe('range', () => {
     expect(range(group('x'), topics).get('x')).toEqual(new Map([['a', [0, 1]]]));
   });
 
-  it('assigns every partition of any subscriptions once', () => {
-    fc.assert(
+  it('assigns every partition of any subscriptions once', async () => {
+    await fc.assert(
       fc.property(cases(false), (group) => {
         const { second } = assignTwice(range, group);
         expectValid(group, second);
@@ -244,8 +244,8 @@ describe('range', () => {
 });
 
 describe('simple', () => {
-  it('gives each partition the same number of members, and members loads that differ by one at most', () => {
-    fc.assert(
+  it('gives each partition the same number of members, and members loads that differ by one at most', async () => {
+    await fc.assert(
       fc.property(cases(true), (group) => {
         const { second } = assignTwice(shareAssignor, group);
         expectValid(group, second);
@@ -259,8 +259,8 @@ describe('simple', () => {
     );
   });
 
-  it('balances each topic independently if subscriptions differ', () => {
-    fc.assert(
+  it('balances each topic independently if subscriptions differ', async () => {
+    await fc.assert(
       fc.property(cases(false), (group) => {
         const { second } = assignTwice(shareAssignor, group);
         expectValid(group, second);

@@ -71,7 +71,7 @@ export class ShareStateCore {
   advance(moment: Moment): ShareStateEffect[] {
     return this.#run(moment, (turn) => {
       const { deadlines } = this.#state;
-      for (let appendId = deadlines.takeDue(moment.monotonicMs); appendId !== undefined; ) {
+      for (let appendId = deadlines.takeDue(moment.monotonicMs); appendId !== undefined;) {
         onAppendDeadline(turn, appendId);
         appendId = deadlines.takeDue(moment.monotonicMs);
       }

@@ -22,11 +22,7 @@ export type ShareStateRequest =
   | { readonly api: 'delete'; readonly key: SharePartitionKey; readonly stateEpoch: number };
 
 export type ShareStateError =
-  | Fenced
-  | 'SHARE_STATE_MISSING'
-  | 'NOT_COORDINATOR'
-  | 'COORDINATOR_NOT_AVAILABLE'
-  | 'COORDINATOR_LOAD_IN_PROGRESS';
+  Fenced | 'SHARE_STATE_MISSING' | 'NOT_COORDINATOR' | 'COORDINATOR_NOT_AVAILABLE' | 'COORDINATOR_LOAD_IN_PROGRESS';
 
 export interface ShareStateOutcome {
   readonly error: 'NONE' | ShareStateError;

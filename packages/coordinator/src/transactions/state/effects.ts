@@ -55,9 +55,4 @@ export type TransactionNotice =
 
 /** An effect for the driver to execute. Effects are executed in order. */
 export type TransactionEffect =
-  | ResponseEffect
-  | AppendEffect
-  | MarkersEffect
-  | AllocateEffect
-  | CommittedEffect
-  | TransactionNotice;
+  ResponseEffect | AppendEffect | MarkersEffect | AllocateEffect | CommittedEffect | TransactionNotice;

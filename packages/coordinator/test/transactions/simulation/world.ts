@@ -91,7 +91,7 @@ export class World {
     const core = new TransactionCore(options, ++this.#coordinatorEpoch);
     for (const record of this.log) assert(core.replay(record), 'a record of an unknown type');
     this.core = core;
-    for (let effects = core.resume(this.#moment(), 2); effects !== undefined && this.core === core; ) {
+    for (let effects = core.resume(this.#moment(), 2); effects !== undefined && this.core === core;) {
       this.#carryOut(core, effects);
       effects = core.resume(this.#moment(), 2);
     }

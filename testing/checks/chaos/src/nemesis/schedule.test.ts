@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type NemesisKind, nemesisKinds } from './nemesis-kinds.ts';
 import { type PlannedFault, planFaults, type Schedule } from './schedule.ts';
@@ -60,8 +60,8 @@ describe('a schedule', () => {
     for (const cut of withClients) expect(cut.some((link) => !link.includes(4))).toBe(true);
   });
 
-  it('never strikes more than a minority at a time while a majority is to be whole', () => {
-    fc.assert(
+  it('never strikes more than a minority at a time while a majority is to be whole', async () => {
+    await fc.assert(
       fc.property(anySchedule, ({ nodes, schedule }) => {
         const gentle = schedule.faults.filter((fault) => phaseOf(schedule, fault)?.reach === 'minority');
         for (const { atMs } of gentle) {
@@ -72,8 +72,8 @@ describe('a schedule', () => {
     );
   });
 
-  it('takes every fault back by the end of its phase, and each has a target', () => {
-    fc.assert(
+  it('takes every fault back by the end of its phase, and each has a target', async () => {
+    await fc.assert(
       fc.property(anySchedule, ({ durationMs, schedule }) => {
         expect(schedule.phases.at(-1)?.toMs).toBe(durationMs);
         for (const fault of schedule.faults) {
@@ -84,8 +84,8 @@ describe('a schedule', () => {
     );
   });
 
-  it('kills no process that is dead', () => {
-    fc.assert(
+  it('kills no process that is dead', async () => {
+    await fc.assert(
       fc.property(anySchedule, ({ schedule }) => {
         const kills = schedule.faults.filter(({ kind }) => kind === 'kill');
         for (const one of kills) {

@@ -64,7 +64,7 @@ export function planFaults({
   const strikesAll = kinds.every(({ strikesAllEveryPaces }) => strikesAllEveryPaces !== undefined);
   const phases = strikesAll ? [{ fromMs: 0, toMs: durationMs, reach: 'any' } as const] : planPhases(durationMs, paceMs);
   const faults: PlannedFault[] = [];
-  for (let atMs = paceMs / 2; atMs < durationMs; ) {
+  for (let atMs = paceMs / 2; atMs < durationMs;) {
     const phase = phases.find(({ toMs }) => atMs < toMs);
     if (phase === undefined) break;
     const planned = drawFault({ atMs, phase, random, nodes, clients, paceMs, kinds, faults });
@@ -78,7 +78,7 @@ export function planFaults({
 function planPhases(durationMs: number, paceMs: number): readonly Phase[] {
   const phases: Phase[] = [];
   const scale = Math.min(paceMs, durationMs / (minorityPhasePaces + anyPhasePaces));
-  for (let fromMs = 0; fromMs < durationMs; ) {
+  for (let fromMs = 0; fromMs < durationMs;) {
     const reach = phases.length % 2 === 0 ? 'minority' : 'any';
     const lengthMs = Math.ceil(scale * (reach === 'minority' ? minorityPhasePaces : anyPhasePaces));
     const toMs = Math.min(durationMs, fromMs + lengthMs);

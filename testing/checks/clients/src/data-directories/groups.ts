@@ -29,7 +29,7 @@ export async function fillGroups(ports: Ports): Promise<void> {
 /** @returns the epoch with which the member has its partitions */
 async function joinConsumerGroup(connection: WireConnection, groupId: string, topic: string): Promise<number> {
   const full = { rebalanceTimeoutMs: 30_000, subscribedTopicNames: [topic], topicPartitions: [] };
-  for (let memberEpoch = 0; ; ) {
+  for (let memberEpoch = 0; ;) {
     const request = { groupId, memberId: 'member', memberEpoch, ...full };
     const response = await connection.call(apis.consumerGroupHeartbeat, 1, request);
     requireNone('the member cannot join', response.errorCode);

@@ -73,7 +73,7 @@ async function fillRemote(port: number): Promise<void> {
       await produce(connection, 'remote', 0, encodeRecordBatch(records));
     }
     const partitions = [{ partitionIndex: 0, timestamp: earliestLocal }];
-    for (let onDisk = 0; onDisk < 200; ) {
+    for (let onDisk = 0; onDisk < 200;) {
       const request = { replicaId: -1, topics: [{ name: 'remote', partitions }] };
       const { topics } = await connection.call(apis.listOffsets, 8, request);
       onDisk = topics[0]?.partitions[0]?.offset ?? 0;

@@ -56,7 +56,7 @@ export async function batchesOf(bootstrap: string, topic: string, partition = 0)
   // Brokers of a cluster have the ids 1, 2 and 3.
   const port = ports.length === 1 ? first : (ports[leader - 1] ?? first);
   const batches: string[] = [];
-  for (let fetchOffset = 0; ; ) {
+  for (let fetchOffset = 0; ;) {
     const partitions = [{ partition, fetchOffset, partitionMaxBytes: 10_000_000 }];
     const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topic, partitions }] };
     const { responses } = await withWireConnection(port, (connection) => connection.call(apis.fetch, 11, request));

@@ -172,7 +172,7 @@ export const recordTrips: Trips = {
     const { source, target, name } = trip;
     const content = await fill(trip);
     const plain = (found: Content) => found && (found.text ?? { base64: found.base64 });
-    for (let from: unknown = 'oldest', isAtEnd = false; !isAtEnd; ) {
+    for (let from: unknown = 'oldest', isAtEnd = false; !isAtEnd;) {
       const response = await source.request('POST', `/topics/${name}/records/search`, { from });
       const page: { records: Found[]; next: unknown; isAtEnd: boolean } = await response.json();
       for (const { partition, key, value, headers } of page.records) {

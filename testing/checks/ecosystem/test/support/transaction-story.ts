@@ -66,7 +66,7 @@ export class TransactionStory implements AsyncDisposable {
   async end(): Promise<void> {
     await this.#program.ask('write', last, 1, 'commit');
     this.#left += partitions.length;
-    for (let missing = partitions.length; missing > 0; )
+    for (let missing = partitions.length; missing > 0;)
       missing -= (await this.#move()).filter((value) => value === last).length;
     const output = `${this.#topic}-output`;
     const found = await this.#read([this.#topic, output]);

@@ -91,7 +91,7 @@ export async function sendInPieces(socket: RawSocket, bytes: Buffer, dice: Dice)
       await sendAndLetPass(socket, bytes.subarray(at, at + 1));
     return;
   }
-  for (let at = 0; at < bytes.length && !socket.isEnded; ) {
+  for (let at = 0; at < bytes.length && !socket.isEnded;) {
     const length = dice.chance(30) ? dice.between(1, 12) : dice.between(1, Math.max(1, bytes.length));
     await sendAndLetPass(socket, bytes.subarray(at, at + length));
     at += length;

@@ -44,7 +44,7 @@ export function classifyStream(stream: Buffer, rules: StreamRules): StreamVerdic
   if (rules.senderDialled && (stream.length === 0 || stream[0] === magic[0])) return { messages: [], end: 'handshake' };
   const messages: { channel: number; bytes: Buffer }[] = [];
   const unfinished = new Map<number, Unfinished>();
-  for (let at = 0; at + 5 <= stream.length; ) {
+  for (let at = 0; at + 5 <= stream.length;) {
     const kind = stream.readUInt8(at);
     const channel = stream.readUInt8(at + 1);
     const length = stream.readUIntBE(at + 2, 3);

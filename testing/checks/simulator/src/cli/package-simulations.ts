@@ -36,7 +36,7 @@ function simulationOf(subject: string, file: string, batch: number, titles: stri
     };
     const work = async (): Promise<void> => {
       // The last batch ends as close to the deadline as it can, before or after it.
-      for (let tookMs = 0; begun < options.seeds && performance.now() + tookMs / 2 < endMs; ) {
+      for (let tookMs = 0; begun < options.seeds && performance.now() + tookMs / 2 < endMs;) {
         if (!canRun || (options.stopAtFirst && failures.length > 0)) return;
         const beganMs = performance.now();
         await runBatch();

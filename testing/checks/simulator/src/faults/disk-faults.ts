@@ -106,7 +106,7 @@ async function allButTheLastRecord(
   await file.read(bytes, 0);
   await file.close();
   let last = 0;
-  for (let at = 0; at + recordHeaderBytes <= bytes.length; ) {
+  for (let at = 0; at + recordHeaderBytes <= bytes.length;) {
     const sizeBytes = new DataView(bytes.buffer).getUint32(at + 8);
     if (sizeBytes === 0 || at + sizeBytes > bytes.length) break;
     last = at;

@@ -117,7 +117,7 @@ export class Producer {
     producerId: ProducerId | undefined,
   ): Promise<void> {
     const { client, isIdempotent } = this.#parts;
-    for (let rest = batches; ; ) {
+    for (let rest = batches; ;) {
       const leader = client.partition(topic, partition)?.leader;
       if (leader !== undefined) {
         const sent = rest.map((batch) => this.#send(leader, topic, partition, batch, producerId));

@@ -95,7 +95,7 @@ export const ways: Readonly<Record<string, Way>> = {
     return cluster.runInTransactions(name, topic, { group, onError }, ({ value }) => handle(value));
   }),
   'transaction.process': ofClient(both, async (cluster, { name, handle, logger }) => {
-    for (let count = 1; count > 0; ) {
+    for (let count = 1; count > 0;) {
       count = await cluster
         .transaction(name, (transaction) => transaction.process(topic, { group }, ({ value }) => handle(value)))
         .catch((thrown) => {

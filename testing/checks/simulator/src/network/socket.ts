@@ -18,9 +18,7 @@ interface Travelling {
 }
 
 type Packet =
-  | { readonly type: 'data'; readonly bytes: Uint8Array }
-  | { readonly type: 'fin' }
-  | { readonly type: 'rst' };
+  { readonly type: 'data'; readonly bytes: Uint8Array } | { readonly type: 'fin' } | { readonly type: 'rst' };
 
 const highWaterMarkBytes = 65_536;
 const maxReadBytes = 65_536;

@@ -275,7 +275,7 @@ const readBytes = 1_000_000;
 async function contentsOf({ watch }: Life, partition: Partition): Promise<ReplicaContents> {
   const { topic, partition: index, highWatermark, logEndOffset, leaderEpoch } = partition;
   const chunks: Uint8Array[] = [];
-  for (let fromOffset = partition.logStartOffset; fromOffset < highWatermark; ) {
+  for (let fromOffset = partition.logStartOffset; fromOffset < highWatermark;) {
     const read = await partition.read({ fromOffset, maxBytes: readBytes, minOneBatch: true });
     const bytes = Buffer.concat(read.chunks);
     chunks.push(bytes);

@@ -33,7 +33,7 @@ export class Auditor {
   }
 
   async #read(target: KnownPartition, broker: number): Promise<void> {
-    for (let position = 0; ; ) {
+    for (let position = 0; ;) {
       const fetched = await this.#reader.fetchFrom(target, position, broker);
       if (fetched === undefined) await this.#tryAgain();
       else if (fetched.endOffset === position) return;

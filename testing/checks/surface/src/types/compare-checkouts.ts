@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { type Project, SymbolFlags } from 'typescript/unstable/sync';
+import { type Project, SymbolFlags } from 'typescript/sync';
 import { exportsOf, withProject } from '../compiler.ts';
 import { promisedEntries } from '../entries.ts';
 import { root } from '../root.ts';

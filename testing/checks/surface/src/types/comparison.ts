@@ -5,7 +5,7 @@ import {
   SignatureKind,
   type Type,
   TypeFlags,
-} from 'typescript/unstable/sync';
+} from 'typescript/sync';
 import {
   alternativesOf,
   declarationOf,

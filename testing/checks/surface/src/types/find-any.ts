@@ -1,4 +1,4 @@
-import { type Checker, SignatureKind, SymbolFlags, type Type, TypeFlags } from 'typescript/unstable/sync';
+import { type Checker, SignatureKind, SymbolFlags, type Type, TypeFlags } from 'typescript/sync';
 import { exportsOf, withProject } from '../compiler.ts';
 import { sourceOptions } from './compare-checkouts.ts';
 import { declarationOf, type Flow, isForeign, membersOf, resolvePassed } from './shapes.ts';

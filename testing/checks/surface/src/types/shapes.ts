@@ -6,7 +6,7 @@ import {
   SymbolFlags,
   type Type,
   TypeFlags,
-} from 'typescript/unstable/sync';
+} from 'typescript/sync';
 
 /** Whether a program receives values of a type, or supplies them. */
 export type Flow = 'received' | 'supplied';

@@ -30,7 +30,7 @@ export function matchesWhole(pattern: string, text: string, onTooSlow: (pattern:
   context['pattern'] = new RegExp(`^(?:${pattern})$`);
   context['text'] = text;
   // A timeout may only mean that the process was not scheduled, so the match is retried until it has had its CPU time.
-  for (const before = process.cpuUsage(); ; ) {
+  for (const before = process.cpuUsage(); ;) {
     try {
       return script.runInContext(context, { timeout: maxMatchMs }) === true;
     } catch {

@@ -62,7 +62,7 @@ export class DeadLetters {
     const { deadLetterTopic: queue, deadLetterCopies } = this.#services.groupSettings(source.groupId).share;
     if (queue === '') return;
     for (const range of refused) {
-      for (let offset = range.firstOffset; offset <= range.lastOffset; ) {
+      for (let offset = range.firstOffset; offset <= range.lastOffset;) {
         const copies = deadLetterCopies ? await this.#read(source, partition, offset, range.lastOffset) : undefined;
         const letters = lettersOf(offset, range, copies);
         await this.#writeUntilTaken(source, letters, call);

@@ -35,7 +35,7 @@ export async function listJobs(world: World): Promise<ShownJob[]> {
   const all = new Map<number, ShownJob>();
   // A job may fall due between two requests, so the waiting ones come last.
   for (const state of storedJobStates.toReversed()) {
-    for (let fromOffset = 0; fromOffset >= 0; ) {
+    for (let fromOffset = 0; fromOffset >= 0;) {
       const { jobs = [], nextOffset = -1 } = await world.request('list', { state, fromOffset });
       for (const { origin, timeMs, attempts, holds, output, isSuperseded } of jobs)
         all.set(origin, { origin, state, timeMs, attempts, holds, output: textOf(output), isSuperseded });

@@ -23,7 +23,7 @@ async function check(files: Readonly<Record<string, string | Buffer>>, ...args: 
     await file.write([Buffer.from(content)], 0);
     await file.close();
   }
-  const [stdout, stderr] = [new PassThrough(), new PassThrough()];
+  const [stdout, stderr] = [new PassThrough({ encoding: 'utf8' }), new PassThrough({ encoding: 'utf8' })];
   const context = { disk, stdout, stderr, environment: {} } as unknown as CliContext;
   const code = await runProgram(
     ['schemas', 'check', ...Object.keys(files).filter((name) => !name.startsWith('@')), ...args],

@@ -77,7 +77,7 @@ export class RecordFeed {
     this.state.value = 'reading';
     this.error.value = undefined;
     try {
-      for (let missing = pageRecords; missing > 0; ) {
+      for (let missing = pageRecords; missing > 0;) {
         const page = await this.#search({ from: this.#next, limit: missing }, stop);
         this.#next = page.next;
         this.#newer ??= page.newer;

@@ -12,8 +12,7 @@ export const edges = { beginning: -2, end: -1 } as const;
  * The start position in a partition: an offset, or the first record at or after a timestamp (or one of {@link edges}).
  */
 export type StartAt =
-  | { readonly offset: number; readonly leaderEpoch?: number | undefined }
-  | { readonly timestamp: number };
+  { readonly offset: number; readonly leaderEpoch?: number | undefined } | { readonly timestamp: number };
 
 /** Records that were fetched at once, to be handed to the application in this order. */
 export interface FetchedBatch {

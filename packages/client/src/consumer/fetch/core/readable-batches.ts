@@ -45,7 +45,7 @@ export function readableBatches(
   const filter = new CommittedFilter(aborted);
   let nextOffset = fetchOffset;
   let leaderEpoch: number | undefined;
-  for (let at = 0; !isCutOff(records, at); ) {
+  for (let at = 0; !isCutOff(records, at);) {
     const batch = records.subarray(at, nextBatch(records, at));
     at += batch.length;
     if (batchBaseOffset(batch) >= limit) {

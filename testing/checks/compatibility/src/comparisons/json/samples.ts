@@ -31,15 +31,7 @@ export type Role = keyof typeof roles;
  * - `invalid`: the schema refuses the value
  */
 export type Trait =
-  | 'date'
-  | 'needed'
-  | 'hiding'
-  | 'asynchronous'
-  | 'enum'
-  | 'doubtful'
-  | 'generated'
-  | 'lossy'
-  | 'invalid';
+  'date' | 'needed' | 'hiding' | 'asynchronous' | 'enum' | 'doubtful' | 'generated' | 'lossy' | 'invalid';
 
 /** The content of the fields that make no difference to readers. Undefined leaves them out. */
 export interface Filling {

@@ -163,7 +163,7 @@ export class Scene {
   }
 
   async until(what: string, isDone: () => boolean | Promise<boolean>): Promise<void> {
-    for (this.program.note(`waits until ${what}`); !(await isDone()); ) await this.program.sleep(50);
+    for (this.program.note(`waits until ${what}`); !(await isDone());) await this.program.sleep(50);
   }
 
   expect(invariant: string, what: string, actual: unknown, ...allowed: readonly unknown[]): void {

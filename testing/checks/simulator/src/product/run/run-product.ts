@@ -20,14 +20,7 @@ import { Cast } from './cast.ts';
 
 /** The subjects that need replaced adapters. All but `membership` run on a {@link Stage}. */
 export type ProductSubject =
-  | 'product'
-  | 'recovery'
-  | 'membership'
-  | 'sick'
-  | 'overlap'
-  | 'healthy'
-  | 'year'
-  | 'late-requests';
+  'product' | 'recovery' | 'membership' | 'sick' | 'overlap' | 'healthy' | 'year' | 'late-requests';
 
 /** What became of a run. */
 export interface ProductReport {
@@ -123,7 +116,7 @@ async function breakAndHeal(stage: Stage): Promise<void> {
   // No deadline applies yet: an operator who keeps restarting all brokers can delay the first topic indefinitely.
   await world.runUntil(() => cast.ledger.topics.length > 0, world.nowUs + completeWithinUs);
   for (const nemesis of nemeses) nemesis.start();
-  for (let leftMs = traits.breakMs; leftMs > 0; ) {
+  for (let leftMs = traits.breakMs; leftMs > 0;) {
     const stepMs = 1 + random.below(traits.faultEveryMs);
     await world.run(Math.min(stepMs, leftMs) * 1000);
     leftMs -= stepMs;

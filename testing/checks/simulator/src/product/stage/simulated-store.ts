@@ -125,7 +125,7 @@ class OpenStore implements ObjectStore {
   };
 
   async *list({ prefix = '', after = '', inFolders = false, pageSize = 1000 } = {}): ReturnType<ObjectStore['list']> {
-    for (let last = after, isMore = true; isMore; ) {
+    for (let last = after, isMore = true; isMore;) {
       const all = await this.#request(`list ${prefix}`, () => this.#listed(prefix, inFolders, last, last !== after));
       const page = all.slice(0, pageSize);
       isMore = all.length > pageSize;

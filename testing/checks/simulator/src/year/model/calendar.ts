@@ -82,7 +82,7 @@ export class Calendar {
   /** Draws spells that do not overlap. Each track has its own numbers, so its beginning does not depend on the length of the run. */
   #drawTrack(maxGapDays: number, draw: (random: SeededRandom) => Drawn): void {
     const random = this.#random.fork();
-    for (let fromDay = 1 + random.below(maxGapDays); fromDay < this.#days; ) {
+    for (let fromDay = 1 + random.below(maxGapDays); fromDay < this.#days;) {
       const { days, ...spell } = draw(random);
       this.#spells.push({ ...spell, fromDay, untilDay: fromDay + days });
       fromDay += days + 1 + random.below(maxGapDays);
