@@ -28,8 +28,9 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
+      - uses: ./.github/actions/test-languages
       # Turbo's results for earlier commits, so that only the changed layers and their dependents are checked.
       - uses: actions/cache@v5
         with:

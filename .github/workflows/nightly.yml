@@ -42,8 +42,9 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
+      - uses: ./.github/actions/test-languages
       # For the tools that Ubuntu lacks, such as SeaweedFS and the API server of Kubernetes.
       - uses: mamba-org/setup-micromamba@v3
       # As root, because tests cut networks and mount small disks.
@@ -63,7 +64,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       - run: .ci/mutants
 
@@ -74,7 +75,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [22, 26]
+        node: [22, 24]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -98,7 +99,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       # The other tests need Linux.
       - run: npm run test:long -- platforms

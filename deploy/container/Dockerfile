@@ -1,5 +1,5 @@
 # An image with Node and StreamBus. docs/guides/production.md shows how to build and run it.
-FROM node:24-slim
+FROM node:26-slim
 
 COPY . /package/
 # What npm installs. In a clone, "node scripts/install.mjs --pack deploy/container streambus" creates ./streambus.tgz.

@@ -39,5 +39,5 @@ exports.whyUnsupported = whyUnsupported;
 exports.whyUnsupportedHere = function () {
   var problem = whyUnsupported(process.versions.node, process.platform, process.arch);
   if (isSupportedNode(process.versions.node)) return problem;
-  return problem + '. Install one from nodejs.org, or put "npx -p node@24" before your command';
+  return problem + '. Install one from nodejs.org, or put "npx -p node@26" before your command';
 };

@@ -95,7 +95,7 @@ static void give_planned(rd_kafka_t *client, const char *topic, int partition, s
     void *sent = (void *)(size_t)((planned_ms > 0 ? planned_ms : now_ms()) * 1e3);
     rd_kafka_resp_err_t error = rd_kafka_producev(client, RD_KAFKA_V_TOPIC(topic), RD_KAFKA_V_PARTITION(partition),
                                                   RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY),
-                                                  RD_KAFKA_V_KEY(key, key == NULL ? 0 : sizeof *key),
+                                                  RD_KAFKA_V_KEY(key, (key == NULL ? 0 : sizeof *key)),
                                                   RD_KAFKA_V_VALUE(value, record_bytes), RD_KAFKA_V_OPAQUE(sent),
                                                   RD_KAFKA_V_END);
     if (!error) return;

@@ -22,7 +22,17 @@ export async function compileWithLibrdkafka(name: string): Promise<CompiledProgr
   const path = join(directory.path, name);
   let problem = 'there is no gcc';
   try {
-    const built = await runProgram('gcc', ['-O2', '-Wall', '-o', path, source, ...flags, '-lrdkafka', '-lm']);
+    const built = await runProgram('gcc', [
+      '-std=gnu23',
+      '-O2',
+      '-Wall',
+      '-o',
+      path,
+      source,
+      ...flags,
+      '-lrdkafka',
+      '-lm',
+    ]);
     if (built.code === 0) return { path, [Symbol.asyncDispose]: () => directory[Symbol.asyncDispose]() };
     problem = `gcc with librdkafka-dev could not build it: ${built.stderr.trim().split('\n')[0] ?? ''}`;
   } catch {

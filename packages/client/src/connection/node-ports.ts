@@ -18,7 +18,7 @@ export function nodePorts(
   if (Number.parseInt(process.versions.node, 10) < 22 && !('bun' in process.versions || 'deno' in process.versions))
     throw new ClientError(
       'CLIENT_UNSUPPORTED',
-      `this client needs Node 22 or later; this is ${process.versions.node}. Install one from nodejs.org, or put "npx -p node@24" before your command`,
+      `this client needs Node 22 or later; this is ${process.versions.node}. Install one from nodejs.org, or put "npx -p node@26" before your command`,
     );
   const network = createNodeNetwork({ keepAliveMs });
   return {

@@ -106,6 +106,6 @@ function loadSqlite(): typeof import('node:sqlite') {
   }
   throw new DiskError(
     'DISK_IO',
-    `StreamBus needs Node 22.22, 24.6, 26 or later, with node:sqlite for file locks; this is Node ${process.versions.node}, which has no node:sqlite. Install one from nodejs.org, or put "npx -p node@24" before your command`,
+    `StreamBus needs Node 22.22, 24.6, 26 or later, with node:sqlite for file locks; this is Node ${process.versions.node}, which has no node:sqlite. Install one from nodejs.org, or put "npx -p node@26" before your command`,
   );
 }

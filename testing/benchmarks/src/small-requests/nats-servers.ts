@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { freePort, hasProgram, runProgram, startLineProcess } from '@streambus-testing/harness';
 
-const serverModule = 'github.com/nats-io/nats-server/v2@v2.15.3';
+const serverModule = 'github.com/nats-io/nats-server/v2@v2.15.4';
 const buildTimeoutMs = 900_000;
 
 export interface NatsServers extends AsyncDisposable {

@@ -104,10 +104,10 @@ describe.skipIf(!existsSync(join(root, '.git')) || process.platform !== 'linux')
         const program = readmeExample('README.md', 'js', text).replace(/:(7001|9092)/, `:${await freePort()}`);
         await writeFile(join(directory, 'first.mjs'), program);
         await expect(shell.run('node', 'first.mjs')).rejects.toThrow(
-          /needs Node 22.* this is (Node )?20.*"npx -p node@24"/,
+          /needs Node 22.* this is (Node )?20.*"npx -p node@26"/,
         );
       }
-      expect(await shell.run('npx', '-p', 'node@24', 'node', 'first.mjs')).toContain('visits: 1');
+      expect(await shell.run('npx', '-p', 'node@26', 'node', 'first.mjs')).toContain('visits: 1');
     });
 
     it('installs a library with those it needs, which later commands of npm keep, and updates it', async () => {

@@ -121,9 +121,9 @@ beforeAll(async () => {
   await install(
     directory,
     `kafkajs@file:${packed}`,
-    'dd-trace@5',
+    'dd-trace@6',
     ...['@nestjs/common@12', '@nestjs/core@12', '@nestjs/microservices@12', 'reflect-metadata', 'rxjs'],
-    ...['@opentelemetry/api@1.9', '@opentelemetry/instrumentation-kafkajs@0.32', '@opentelemetry/sdk-trace-node@2.12'],
+    ...['@opentelemetry/api@1.9', '@opentelemetry/instrumentation-kafkajs@0.36', '@opentelemetry/sdk-trace-node@2.12'],
   );
 }, 600_000);
 

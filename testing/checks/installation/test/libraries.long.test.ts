@@ -19,7 +19,7 @@ beforeAll(async () => {
   const files = await packLibraries(directory, names);
   expect(files).toHaveLength(names.length);
   const runtime = files.find((file) => file.includes('streambus-runtime-'));
-  await install(directory, ...files, `second-runtime@file:${runtime}`, 'typescript@5', '@types/node@24');
+  await install(directory, ...files, `second-runtime@file:${runtime}`, 'typescript@5', '@types/node@26');
 });
 
 afterAll(() => temporary?.[Symbol.asyncDispose]());

@@ -21,8 +21,8 @@ const pages = ['README.md', 'apps/broker/README.md', ...withExcerpts, ...manual.
   .filter(({ steps }) => steps.length > 0);
 
 const otherPackages = [
-  ...['kafkajs@2', '@platformatic/kafka@2', 'zod@4', '@opentelemetry/api@1', 'bullmq@6', 'ioredis@5'],
-  ...['@nestjs/common@12', '@nestjs/core@12', '@nestjs/platform-express@12', 'typescript@5', '@types/node@24'],
+  ...['kafkajs@2', '@platformatic/kafka@2', 'zod@4', '@opentelemetry/api@1', 'bullmq@6', 'ioredis@6'],
+  ...['@nestjs/common@12', '@nestjs/core@12', '@nestjs/platform-express@12', 'typescript@5', '@types/node@26'],
 ];
 
 /** A page gets its own ports and /etc/hosts, reaches no network, and leaves no process behind. */

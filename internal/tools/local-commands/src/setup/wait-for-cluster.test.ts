@@ -39,7 +39,11 @@ it.each([
 });
 
 it('prints each reason once, and fails with the last one at the timeout', async () => {
-  const context = { clock: createManualClock(), stdout: new PassThrough({ encoding: 'utf8' }), stderr: new PassThrough({ encoding: 'utf8' }) };
+  const context = {
+    clock: createManualClock(),
+    stdout: new PassThrough({ encoding: 'utf8' }),
+    stderr: new PassThrough({ encoding: 'utf8' }),
+  };
   const wait = (...verdicts: Verdict[]) =>
     context.clock.until(repeatUntilReady(async () => verdicts.shift() ?? { missing: ['last'] }, 5000, context));
   await wait({ missing: ['first'] }, { missing: ['first'] }, { ready: 'ready' });

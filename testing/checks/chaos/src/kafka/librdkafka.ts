@@ -40,7 +40,9 @@ export interface LibrdkafkaPlace {
 export async function buildWithLibrdkafka(directory: string, source: URL = clientSource): Promise<string | undefined> {
   const program = join(directory, basename(source.pathname, '.c'));
   const sourcePath = fileURLToPath(source);
-  const built = await runProgram('gcc', ['-O2', '-o', program, sourcePath, '-lrdkafka']).catch(() => undefined);
+  const built = await runProgram('gcc', ['-std=gnu23', '-O2', '-o', program, sourcePath, '-lrdkafka']).catch(
+    () => undefined,
+  );
   return built?.code === 0 ? program : undefined;
 }
 

@@ -1,4 +1,4 @@
-<!-- Flink with its Kafka connector. -->
+<!-- Flink with its Kafka connector, which is built for one minor version of Flink. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>ecosystem</groupId>

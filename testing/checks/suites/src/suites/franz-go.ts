@@ -8,7 +8,7 @@ import { runLogged } from '../run-logged.ts';
 import type { Outcome, Suite, SuiteContext } from '../suite.ts';
 
 const harness = fileURLToPath(new URL('../../harness/franz-go', import.meta.url));
-const version = '1.22.3';
+const version = '1.22.6';
 
 /** The package's other tests use no broker, or an imitation of their own. */
 const integrationTests =

@@ -2,10 +2,10 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { cached, fetchBy, runOrThrow } from '@streambus-testing/harness';
 
-export const filesPackage = 'google-proto-files@5.0.3';
+export const filesPackage = 'google-proto-files@6.1.0';
 
 /** gRPC's build of protoc 35.1. */
-const protocPackage = 'grpcio-tools==1.85.1';
+const protocPackage = 'grpcio-tools==1.86.1';
 
 /** Resolves with the directory that imports are relative to. The package's dependencies are not needed. @throws MissingError */
 export function installProtoFiles(): Promise<string> {
