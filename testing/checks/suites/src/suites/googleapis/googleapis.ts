@@ -7,8 +7,8 @@ import type { Outcome, Suite } from '../../suite.ts';
 import { compareWithProtoc, isWellKnown } from './compare.ts';
 import { filesPackage, installProtoc, installProtoFiles } from './install.ts';
 
-/** Most of the 8,000 files resemble their neighbors. `--only` selects among all of them. */
-const stride = 3;
+/** Most of the 6,500 files resemble their neighbors. `--only` selects among all of them. */
+const stride = 2;
 
 /** Each `.proto` file of Google's APIs is a test, whose expected result is protoc's descriptor. It needs no broker. */
 export const googleapis: Suite = {
