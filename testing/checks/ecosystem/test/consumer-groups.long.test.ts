@@ -102,6 +102,7 @@ it.for(clients)(
     const topic = `moving-${client.name}-${Date.now()}`;
     const partitions = await createTopic(topic);
     await using members = new GroupMembers(command, bootstrap, topic);
+    context.onTestFailed(() => console.error([...brokerLines, ...members.events].join('\n')));
     const producer = await startProducer(topic);
     const first = members.start(topic);
     await members.untilShared(partitions, [first]);
@@ -115,7 +116,7 @@ it.for(clients)(
     await members.untilShared(partitions, [second, third, fourth]);
     await restart();
     const sent = await producer.stop();
-    await expect.poll(() => sent.filter((value) => !members.values.has(value)), waitOptions).toEqual([]);
+    await expect.poll(() => members.unread(sent), waitOptions).toEqual([]);
     for (const member of [second, third, fourth]) await members.stop(member);
     members.checkOwners();
   },

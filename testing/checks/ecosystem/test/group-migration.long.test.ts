@@ -59,7 +59,7 @@ it('a group changes to group.protocol=consumer and back, one member at a time', 
   const sixth = members.startAs(classic, topic);
   await members.untilShared(partitions, [fifth, sixth]);
   await send();
-  await expect.poll(() => sent.filter((value) => !members.values.has(value)), { timeout: 60_000 }).toEqual([]);
+  await expect.poll(() => members.unread(sent), { timeout: 60_000 }).toEqual([]);
   await members.stop(fifth);
   await members.stop(sixth);
   await producer.disconnect();

@@ -79,6 +79,19 @@ export class GroupMembers implements AsyncDisposable {
     return new Set(told.flatMap(([event, , , , value = '']) => (event === 'read' ? [value] : [])));
   }
 
+  /** Those of the values that no member has read. It must be quick, because this process relays the brokers' links. */
+  unread(values: readonly string[]): readonly string[] {
+    const read = this.values;
+    return values.filter((value) => !read.has(value));
+  }
+
+  /** All that the members have told, except for records. */
+  get events(): readonly string[] {
+    return this.#members.flatMap(({ name, process }) =>
+      process.lines.filter((line) => !line.startsWith('read ')).map((line) => `member ${name}: ${line}`),
+    );
+  }
+
   /** No partition had two owners, and none was taken from a member that was alive. */
   checkOwners(): void {
     const lost = this.#members.flatMap(({ name, process }) =>
