@@ -13,7 +13,7 @@ missing=()
 
 # The Debian packages of each tool. Tools without an entry have a function install_TOOL, or cannot be installed.
 declare -A debian=(
-  [buildah]=buildah [chromium]=chromium [curl]=curl [fish]=fish [go]=golang-go [ip]=iproute2 [jq]=jq [kcat]=kcat [keytool]=default-jdk-headless
+  [buildah]=buildah [chromium]=chromium [curl]=curl [fish]=fish [go]=golang-go [ip]=iproute2 [java-17]=openjdk-17-jre-headless [jq]=jq [kcat]=kcat [keytool]=default-jdk-headless
   [librdkafka]=librdkafka-dev [mvn]=maven [openssl]=openssl [pgbouncer]=pgbouncer [postgresql]=postgresql [prometheus]=prometheus [promtool]=prometheus
   [python3]='python3 python3-venv' [redis-server]=redis-server [script]=bsdutils [systemd]=systemd [wine]='wine wine64' [zsh]=zsh
   [mkfs.btrfs]=btrfs-progs [mkfs.ext4]=e2fsprogs [mkfs.xfs]=xfsprogs [nbdfuse]='fuse3 libnbd-bin' [nbdkit]=nbdkit
@@ -28,6 +28,7 @@ has() {
     confluent-kafka) python3 -c 'import confluent_kafka' ;;
     git-history) [ "$(git rev-parse --is-shallow-repository)" = false ] && git merge-base --is-ancestor 4ebdeab HEAD ;;
     guest) type mmdebstrap qemu-system-x86_64 qemu-img mkfs.{ext4,xfs} && ls /usr/share/keyrings/debian-archive-keyring.* ;;
+    java-17) compgen -G '/usr/lib/jvm/*-17-*/bin/java' ;;
     kubernetes) command -v helm && command -v kubectl && command -v kube-apiserver && command -v etcd ;;
     librdkafka) [ -e /usr/include/librdkafka/rdkafka.h ] ;;
     mkfs.*)

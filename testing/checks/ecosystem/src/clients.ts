@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import type { ClientCommand } from './client-program.ts';
 import { goCommand } from './go.ts';
-import { javaCommand } from './java.ts';
+import { javaCommand, onJava17 } from './java.ts';
 import { pythonCommand } from './python.ts';
 
 /** A client that has a program here. */
@@ -47,13 +47,20 @@ const goClient = (name: string, program: string): Client => ({
   prepareTransactions: () => goCommand(`${program}-transactions`),
 });
 
-const javaClient = (version: string): Client => ({
-  name: `Java client ${version}`,
-  // Before 3.1 an application has to bring a class for that.
-  hasTokens: !version.startsWith('2.'),
-  prepare: () => javaCommand('Client', 'clients.xml', `-Dkafka.version=${version}`),
-  prepareTransactions: () => javaCommand('Transactions', 'clients.xml', `-Dkafka.version=${version}`),
-});
+function javaClient(version: string): Client {
+  const isOld = version.startsWith('2.');
+  const prepare = async (program: string): Promise<ClientCommand> => {
+    const command = await javaCommand(program, 'clients.xml', `-Dkafka.version=${version}`);
+    return isOld ? onJava17(command) : command;
+  };
+  return {
+    name: `Java client ${version}`,
+    // Before 3.1 an application has to bring a class for that.
+    hasTokens: !isOld,
+    prepare: () => prepare('Client'),
+    prepareTransactions: () => prepare('Transactions'),
+  };
+}
 
 /** All clients. */
 export const clients: readonly Client[] = [

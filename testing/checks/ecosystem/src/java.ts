@@ -1,7 +1,8 @@
+import { globSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { cached, fetchBy, runOrThrow } from '@streambus-testing/harness';
+import { cached, fetchBy, MissingError, runOrThrow } from '@streambus-testing/harness';
 import type { ClientCommand } from './client-program.ts';
 
 const programs = fileURLToPath(new URL('../programs/java', import.meta.url));
@@ -17,6 +18,13 @@ export async function javaCommand(program: string, pom: string, ...options: read
   return { command: 'java', parameters: [...machine, '-cp', classPath, basename(program)] };
 }
 
+/** Runs a command on Java 17. From Java 24 on, clients before Kafka 3.9.1 cannot use SASL (KAFKA-17078). @throws MissingError */
+export function onJava17(command: ClientCommand): ClientCommand {
+  const [java] = globSync('/usr/lib/jvm/*-17-*/bin/java');
+  if (java === undefined) throw new MissingError('Java 17 is not in /usr/lib/jvm');
+  return { ...command, command: java };
+}
+
 /**
  * Compiles a program; resolves with the class path for `java -cp`.
  *
@@ -26,8 +34,10 @@ export async function javaCommand(program: string, pom: string, ...options: read
 export async function javaClassPath(program: string, pom: string, ...options: readonly string[]): Promise<string> {
   const libraries = await javaLibraries(pom, ...options);
   const source = resolve(programs, `${program}.java`);
-  const classes = await cached('java-classes', [libraries, await readFile(source)], async (directory) => {
-    await runOrThrow('javac', '-nowarn', '-cp', `${libraries}/*`, '-d', directory, source);
+  // The programs of the oldest client run on Java 17.
+  const release = '--release=17';
+  const classes = await cached('java-classes', [release, libraries, await readFile(source)], async (directory) => {
+    await runOrThrow('javac', release, '-nowarn', '-cp', `${libraries}/*`, '-d', directory, source);
   });
   return `${classes}:${libraries}/*`;
 }
