@@ -1,5 +1,5 @@
 import { cp, mkdir, realpath, rename, symlink, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { hasProgram, makeTemporaryDirectory } from '@streambus-testing/harness';
 import { expect, it } from 'vitest';
 import { outputOf } from '../src/kubernetes/output-of.ts';
@@ -14,6 +14,8 @@ async function writeBase(root: string): Promise<void> {
   const programs = ['/bin/sh', '/bin/sleep', '/usr/bin/env', '/usr/bin/id', '/usr/bin/install'];
   const libraries = new Set((await outputOf('ldd', [process.execPath, ...programs])).match(/\/\S+(?= \(0x)/g));
   for (const path of [...programs, ...libraries]) await cp(await realpath(path), join(root, path));
+  // The image has no ld.so.cache, by which this machine may find a library in another directory.
+  for (const path of libraries) await cp(await realpath(path), join(root, 'usr/lib', basename(path)));
   await cp(process.execPath, join(root, 'usr/local/bin/node'));
   const npm = join(await realpath(await shell('command -v npm')), '../..');
   await cp(npm, join(root, 'usr/local/lib/node_modules/npm'), { recursive: true, dereference: true });
