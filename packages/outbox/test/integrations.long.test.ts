@@ -1,5 +1,7 @@
 import * as openTelemetry from '@opentelemetry/api';
-import { NodeTracerProvider } from '@opentelemetry/sdk-trace-node';
+import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-hooks';
+import { CompositePropagator, W3CBaggagePropagator, W3CTraceContextPropagator } from '@opentelemetry/core';
+import { TracerProvider } from '@opentelemetry/sdk-trace';
 import { connect } from '@streambus/client';
 import { hasPostgres } from '@streambus-testing/harness';
 import knex, { type Knex } from 'knex';
@@ -57,7 +59,10 @@ describe.skipIf(!hasPostgres())('an outbox (needs PostgreSQL)', () => {
 
   it('sends each row in the trace that inserted it, and none in that which started the relay', async () => {
     const { pool, broker } = servers;
-    new NodeTracerProvider().register();
+    openTelemetry.trace.setGlobalTracerProvider(new TracerProvider());
+    openTelemetry.context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable());
+    const propagators = [new W3CTraceContextPropagator(), new W3CBaggagePropagator()];
+    openTelemetry.propagation.setGlobalPropagator(new CompositePropagator({ propagators }));
     onTestFinished(() => {
       for (const api of [openTelemetry.trace, openTelemetry.context, openTelemetry.propagation]) api.disable();
     });

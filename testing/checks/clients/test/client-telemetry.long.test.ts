@@ -1,14 +1,16 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import * as openTelemetry from '@opentelemetry/api';
+import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-hooks';
+import { CompositePropagator, W3CBaggagePropagator, W3CTraceContextPropagator } from '@opentelemetry/core';
 import { MeterProvider, MetricReader } from '@opentelemetry/sdk-metrics';
 import {
   InMemorySpanExporter,
-  NodeTracerProvider,
   type ReadableSpan,
   SimpleSpanProcessor,
   type SpanProcessor,
-} from '@opentelemetry/sdk-trace-node';
+  TracerProvider,
+} from '@opentelemetry/sdk-trace';
 import { type Cluster, connect, RetryAfter, workBatches } from '@streambus/client';
 import { startBroker, type TestBroker } from 'streambus/testing';
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
@@ -21,7 +23,7 @@ class ManualReader extends MetricReader {
 }
 
 const exporter = new InMemorySpanExporter();
-const processor: SpanProcessor = new SimpleSpanProcessor(exporter);
+const processor: SpanProcessor = new SimpleSpanProcessor({ exporter });
 const reader = new ManualReader();
 let tracer: openTelemetry.Tracer;
 let broker: TestBroker;
@@ -31,7 +33,10 @@ beforeAll(async () => {
   broker = await startBroker();
   // The SDK may be registered after the client was created.
   cluster = connect(broker.bootstrap, { openTelemetry });
-  new NodeTracerProvider({ spanProcessors: [processor] }).register();
+  openTelemetry.trace.setGlobalTracerProvider(new TracerProvider({ spanProcessors: [processor] }));
+  openTelemetry.context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable());
+  const propagators = [new W3CTraceContextPropagator(), new W3CBaggagePropagator()];
+  openTelemetry.propagation.setGlobalPropagator(new CompositePropagator({ propagators }));
   tracer = trace.getTracer('shop');
   metrics.setGlobalMeterProvider(new MeterProvider({ readers: [reader] }));
 });

@@ -70,11 +70,15 @@ const roundTrip = `
 
 const tracedApplication = `
 const { KafkaJsInstrumentation } = require('@opentelemetry/instrumentation-kafkajs');
-const { InMemorySpanExporter, NodeTracerProvider, SimpleSpanProcessor } = require('@opentelemetry/sdk-trace-node');
+const { context, propagation } = require('@opentelemetry/api');
+const { AsyncLocalStorageContextManager } = require('@opentelemetry/context-async-hooks');
+const { W3CTraceContextPropagator } = require('@opentelemetry/core');
+const { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } = require('@opentelemetry/sdk-trace');
 
 const exporter = new InMemorySpanExporter();
-const tracerProvider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
-tracerProvider.register();
+const tracerProvider = new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] });
+context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable());
+propagation.setGlobalPropagator(new W3CTraceContextPropagator());
 const instrumentation = new KafkaJsInstrumentation();
 instrumentation.setTracerProvider(tracerProvider);
 const { Kafka, logLevel } = require('kafkajs');
@@ -123,7 +127,9 @@ beforeAll(async () => {
     `kafkajs@file:${packed}`,
     'dd-trace@6',
     ...['@nestjs/common@12', '@nestjs/core@12', '@nestjs/microservices@12', 'reflect-metadata', 'rxjs'],
-    ...['@opentelemetry/api@1.9', '@opentelemetry/instrumentation-kafkajs@0.36', '@opentelemetry/sdk-trace-node@2.12'],
+    ...['api@1.10', 'context-async-hooks@3', 'core@3', 'instrumentation-kafkajs@0.36', 'sdk-trace@3'].map(
+      (name) => `@opentelemetry/${name}`,
+    ),
   );
 }, 600_000);
 
