@@ -6,7 +6,7 @@ import { exportsOf, withProject } from './compiler.ts';
 const isOfLanguage = /\/lib\.[\w.]+\.d\.ts$/;
 
 /** How the compiler names members such as `[Symbol.dispose]` and `#private`, and what every class has. */
-const isUnnamed = /^(__[@#]|prototype$)/;
+const isUnnamed = /^(__@|#|prototype$)/;
 
 /** Something that programs can import. */
 export interface Export {
