@@ -98,6 +98,21 @@ describe.skipIf(process.platform !== 'linux')('a broker with 1 GiB (needs /proc)
     }
   });
 
+  it('responds to the most acknowledgements in a share session whose group has the longest id', async () => {
+    const member = { groupId: 'n'.repeat(32_000), memberId: 'member' };
+    const limits = { maxWaitMs: 0, minBytes: 0, maxBytes: 1, maxRecords: 1, batchSize: 1 };
+    const opening = { ...member, ...limits, shareSessionEpoch: 0, topics: [], forgottenTopicsData: [] };
+    expect((await broker.client.call(apis.shareFetch, 1, opening)).errorCode).toBe(0);
+    const acknowledgementBatches = [{ firstOffset: 0, lastOffset: 0, acknowledgeTypes: [1] }];
+    const partitions = times(Math.floor(requestElements / 4), (index) => ({
+      partitionIndex: 10_000 + index,
+      acknowledgementBatches,
+    }));
+    const request = { ...member, shareSessionEpoch: 1, topics: [{ topicId: target.topicId, partitions }] };
+    const { responses } = await watched('ShareAcknowledge', broker.client.call(apis.shareAcknowledge, 1, request));
+    expect(responses[0]?.partitions).toHaveLength(partitions.length);
+  });
+
   it('responds to the costly requests of the console', async () => {
     await broker.client.call(apis.deleteTopics, 5, { topicNames: [heavy], timeoutMs: 120_000 });
     await createTopics(broker, [heavy], 200);

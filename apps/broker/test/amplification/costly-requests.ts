@@ -33,10 +33,11 @@ export interface CostlyRequest {
  * - `repeated`: an array names the heavy object again and again.
  * - `distinct`: its elements differ, so most of them fail.
  * - `long names`: the same, and all strings around it have the greatest length, for responses that quote them.
+ * - `long group`: only the group's id has it, so that no check of another string ends the request early.
  * - `long items`: its elements have strings of the greatest length.
  * - `large`: a field of bytes fills the request.
  */
-type Content = 'repeated' | 'distinct' | 'long names' | 'long items' | 'large';
+type Content = 'repeated' | 'distinct' | 'long names' | 'long group' | 'long items' | 'large';
 
 interface Plan {
   readonly version: number;
@@ -91,8 +92,11 @@ export function costlyRequests(api: Api, target: Target): CostlyRequest[] {
       return encodeRequest(api, version, { correlationId: 1, clientId: 'amplification' }, body as never);
     },
   });
+  const ofGroups: Content[] = 'groupId' in api.request ? ['long group'] : [];
   const filled = [...fieldsBelow(api.request, version)].flatMap(([path, field]) =>
-    contentsOf(field, version).map((content) => request(path, content)),
+    contentsOf(field, version)
+      .concat(field.type === 'array' ? ofGroups : [])
+      .map((content) => request(path, content)),
   );
   return [...filled, request(undefined, 'repeated'), request(undefined, 'long names')];
 }
@@ -173,6 +177,7 @@ function primitive(name: string, type: PrimitiveType, { content, target, groupId
   if (type === 'uuid') return index ? `00000000-0000-4000-8000-${String(index).padStart(12, '0')}` : target.topicId;
   if (type !== 'string') return (index ?? 0) % ({ int8: 128, int16: 32_768 }[type as string] ?? 2 ** 31);
   if (content === (index === undefined ? 'long names' : 'long items')) return `${index ?? ''}${longName}`;
+  if (name === 'groupId' && content === 'long group' && index === undefined) return longName;
   if (index) return `unknown-${index}`;
   return name.startsWith('group') ? groupId : heavy;
 }

@@ -59,7 +59,9 @@ export function alterPartitionReassignmentsHandler(
         const call = { timeoutMs: changeTimeout(timeoutMs) };
         const { state } = services.store;
         const resized = allowReplicationFactorChange ? noPartitions : partitionsOfAnotherSize(state, topics);
-        const isWanted = ({ name, partition }: Move): boolean => !resized.has(`${name}-${partition}`);
+        // An unknown name may be so long that hashing a key for each partition takes seconds.
+        const isWanted = ({ name, partition }: Move): boolean =>
+          !state.topics.has(name) || !resized.has(`${name}-${partition}`);
         const refusals = await submitEach(services, topics.flatMap(commandsFor).filter(isWanted), call);
         let next = 0;
         const makeResponse = (name: string, partition: number): ResponseTopic['partitions'][number] =>

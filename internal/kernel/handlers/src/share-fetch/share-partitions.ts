@@ -7,6 +7,7 @@ import { fallbackTo, reportIfProgrammingError, type Timer } from '@streambus/run
 import type { BrokerServices } from '../services/services.ts';
 import type { DeadLetters } from './dead-letters/dead-letters.ts';
 import { SharePartition } from './share-partition.ts';
+import { SharePartitionMap } from './share-partition-map.ts';
 import { type FoundPartition, type ShareHooks, shareErrorName } from './shared-partition.ts';
 
 const secondMs = 1000;
@@ -43,9 +44,9 @@ interface Entry {
 /** The partitions of share groups that this broker serves: those that it leads, loaded when a member first asks for them. */
 export class SharePartitions {
   readonly #services: SharePartitionsServices;
-  readonly #entries = new Map<string, Entry>();
+  readonly #entries = new SharePartitionMap<Entry>();
   /** Partitions that are not used any more, until their last write has ended. */
-  readonly #ending = new Map<string, Promise<void>>();
+  readonly #ending = new SharePartitionMap<Promise<void>>();
   #sweeper: Timer | undefined;
 
   constructor(services: SharePartitionsServices) {
@@ -65,53 +66,51 @@ export class SharePartitions {
    */
   find(key: SharePartitionKey, topic: string): FoundPartition {
     const lookup = this.#services.partitions.lookup(topic, key.partition);
-    const text = `${key.topicId}-${key.partition}-${key.groupId}`;
     if (lookup.kind !== 'leading') {
-      this.#forget(text);
+      this.#forget(key);
       return lookupError(this.#services, lookup, topic, key.partition);
     }
     const metadata = this.#services.store.state.topics.get(topic);
     const served = metadata && this.#services.shareHooks?.find(key.groupId, metadata, lookup.partition);
     if (served !== undefined) return served;
-    const entry = this.#entries.get(text);
+    const entry = this.#entries.get(key);
     if (entry !== undefined) {
       entry.isUsed = true;
       if (entry.loading !== undefined) return entry.loading;
       if (entry.found?.isOver === false && entry.found.partition === lookup.partition) return entry.found;
-      this.#forget(text);
+      this.#forget(key);
     }
-    return this.#load(text, key, lookup.partition);
+    return this.#load(key, lookup.partition);
   }
 
   /**
    * Called when a member starts to read a partition. Reloads its state unless the group is using it, because an
    * administrator may have reset the offsets while the group had no members.
    */
-  refresh({ groupId, topicId, partition }: SharePartitionKey): void {
-    const text = `${topicId}-${partition}-${groupId}`;
-    if (this.#entries.get(text)?.found?.isIdle === true) this.#forget(text);
+  refresh(key: SharePartitionKey): void {
+    if (this.#entries.get(key)?.found?.isIdle === true) this.#forget(key);
   }
 
-  #load(text: string, key: SharePartitionKey, partition: Partition): Promise<SharePartition | ErrorName> {
+  #load(key: SharePartitionKey, partition: Partition): Promise<SharePartition | ErrorName> {
     const entry: Entry = { key, loading: undefined, found: undefined, isUsed: true };
-    entry.loading = this.#read(text, key, partition).then((found) => {
+    entry.loading = this.#read(key, partition).then((found) => {
       entry.loading = undefined;
-      if (typeof found === 'string') this.#entries.delete(text);
+      if (typeof found === 'string') this.#entries.delete(key);
       else entry.found = found;
       return found;
     });
-    this.#entries.set(text, entry);
+    this.#entries.set(key, entry);
     this.#sweeper ??= this.#services.clock.setTimer(sweepIntervalMs, () => this.#sweep());
     return entry.loading;
   }
 
-  async #read(text: string, key: SharePartitionKey, partition: Partition): Promise<SharePartition | ErrorName> {
+  async #read(key: SharePartitionKey, partition: Partition): Promise<SharePartition | ErrorName> {
     const { shareState, deadLetters, groupSettings, clusterClock, random, logger, meters, store } = this.#services;
     const { leaderEpoch } = partition;
     const settings = () => groupSettings(key.groupId).share;
     try {
       // A write may be retried for some time, and would overwrite later state.
-      await this.#ending.get(text);
+      await this.#ending.get(key);
       const state = await shareState.read(key, leaderEpoch);
       const startOffset = state.startOffset < 0 ? await this.#findStart(key, partition) : state.startOffset;
       if (startOffset === undefined) return 'OFFSET_NOT_AVAILABLE';
@@ -163,26 +162,26 @@ export class SharePartitions {
     return startOffsetOf(partition, groupSettings(groupId).share.autoOffsetReset, clusterClock.wallTimeMs());
   }
 
-  #forget(text: string): void {
-    const found = this.#entries.get(text)?.found;
-    this.#entries.delete(text);
+  #forget(key: SharePartitionKey): void {
+    const found = this.#entries.get(key)?.found;
+    this.#entries.delete(key);
     if (found === undefined) return;
     const ended = found.end().then(() => {
-      if (this.#ending.get(text) === ended) this.#ending.delete(text);
+      if (this.#ending.get(key) === ended) this.#ending.delete(key);
     });
-    this.#ending.set(text, ended);
+    this.#ending.set(key, ended);
   }
 
   #sweep(): void {
     this.#sweeper = undefined;
-    for (const [text, { found, isUsed }] of this.#entries) {
-      const entry = this.#entries.get(text);
-      if (found === undefined || entry === undefined) continue;
-      if (found.isOver || (!isUsed && found.isIdle)) this.#forget(text);
+    for (const entry of this.#entries.values()) {
+      const { key, found, isUsed } = entry;
+      if (found === undefined) continue;
+      if (found.isOver || (!isUsed && found.isIdle)) this.#forget(key);
       else {
         if (!isUsed) {
           found.records.clear();
-          void this.#forgetIfDeleted(text, entry, found.leaderEpoch);
+          void this.#forgetIfDeleted(entry, found.leaderEpoch);
         }
         entry.isUsed = false;
       }
@@ -193,18 +192,18 @@ export class SharePartitions {
   }
 
   /** The leader is not told when a group is deleted, and would keep the crash counts of its records for good. */
-  async #forgetIfDeleted(text: string, entry: Entry, leaderEpoch: number): Promise<void> {
+  async #forgetIfDeleted(entry: Entry, leaderEpoch: number): Promise<void> {
     try {
       await this.#services.shareState.read(entry.key, leaderEpoch);
     } catch (thrown) {
       reportIfProgrammingError(thrown);
-      if (isMissingState(thrown) && this.#entries.get(text) === entry) this.#forget(text);
+      if (isMissingState(thrown) && this.#entries.get(entry.key) === entry) this.#forget(entry.key);
     }
   }
 
   #stop(): void {
     this.#sweeper?.cancel();
-    for (const text of [...this.#entries.keys()]) this.#forget(text);
+    for (const { key } of this.#entries.values()) this.#forget(key);
   }
 }
 

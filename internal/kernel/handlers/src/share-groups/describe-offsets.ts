@@ -69,11 +69,9 @@ async function describeGroup(services: Services, context: RequestContext, group:
   );
   const described = read.map(({ topicName, topicId, partitions, states }) => {
     if (states === undefined) return refusedTopic(topicName, partitions);
-    return {
-      topicName,
-      topicId,
-      partitions: states.map((state) => describe(state, ends.get(`${topicName}-${state.index}`))),
-    };
+    // Only a started partition has a lag. The name of any other may be so long that hashing a key for each takes minutes.
+    const endOf = ({ index, summary }: PartitionState) => summary && ends.get(`${topicName}-${index}`);
+    return { topicName, topicId, partitions: states.map((state) => describe(state, endOf(state))) };
   });
   return { groupId, topics: described, errorCode: errorCode('NONE'), errorMessage: null };
 }
