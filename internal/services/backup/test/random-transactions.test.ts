@@ -54,13 +54,20 @@ async function upload(history: TransactionHistory, draw: Draw, removes: boolean)
   return { backup, records, unmarked };
 }
 
+/** Whether a warning lists an offset, or counts it among those after its list. */
+function covers(warning: string, offset: number): boolean {
+  const [, listed = '', last] = /offsets ([\d, ]+?)(?: and \d+ more up to (\d+))?$/.exec(warning) ?? [];
+  const offsets = listed.split(', ').map(Number);
+  return offsets.includes(offset) || (offset > Math.max(...offsets) && offset <= Number(last));
+}
+
 /** @returns the faults of a restore, and its warnings about atomicity */
 async function check(seed: number, isUpgraded: readonly boolean[], removes: boolean, clockChanges = 0) {
   const random = createSeededRandom(seed);
   const draw: Draw = (below) => random.below(below);
   const history = new TransactionHistory(draw, isUpgraded, clockChanges);
   const { backup, records, unmarked } = await upload(history, draw, removes);
-  const { logs, problems, transactionsMs, abortedTransactions, unsaved } = await backup.restore();
+  const { logs, problems, transactionsMs, abortedTransactions, doubtfulTransactions, unsaved } = await backup.restore();
   const warnings = problems.filter((problem) => problem.includes('may not be atomic'));
   const faults = logs.some(({ openTransactions }) => openTransactions > 0) ? ['a transaction is open'] : [];
   for (const [transaction, own] of Map.groupBy(records, (record) => record.transaction)) {
@@ -73,7 +80,13 @@ async function check(seed: number, isUpgraded: readonly boolean[], removes: bool
       const marker = history.logs[log]?.findIndex(
         (one, at) => at > offset && one.producerId === producerId && !one.transaction,
       );
-      return warnings.some((warning) => new RegExp(`^t-${log}:.* (${offset}|${marker})\\b`).test(warning));
+      return doubtfulTransactions.some(
+        (doubt) =>
+          doubt.topic === 't' &&
+          doubt.partition === log &&
+          [offset, marker].includes(doubt.offset) &&
+          warnings.some((warning) => warning.startsWith(`t-${log}:`) && covers(warning, doubt.offset)),
+      );
     });
     const isListed = own.some(({ log, offset }) =>
       abortedTransactions.some(({ partition, fromOffset }) => partition === log && fromOffset === offset),
@@ -113,6 +126,12 @@ it.each(versions)("does so when the coordinator's clock changes, with markers of
     found.push(...faults.map((fault) => `TEST_SEED=${seed}: ${fault}`));
   }
   expect(found).toEqual([]);
+});
+
+it('names the last offset of more transactions in doubt than a warning lists', async () => {
+  const { faults, warnings } = await check(273_867_498, [true, false, true], true, 1);
+  expect(warnings).toContainEqual(expect.stringMatching(/, 73 and 1 more up to 75$/));
+  expect(faults).toEqual([]);
 });
 
 it('needs no warning if all markers of the kept transactions are saved', async () => {

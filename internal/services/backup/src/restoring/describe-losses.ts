@@ -33,7 +33,7 @@ export interface Losses {
   readonly unsaved: readonly UnsavedPartition[];
 }
 
-const maxNames = 20;
+export const maxNames = 20;
 
 /** One sentence for each loss. */
 export function describeLosses({ missing, unsaved }: Losses): readonly string[] {

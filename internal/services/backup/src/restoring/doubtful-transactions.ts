@@ -1,4 +1,4 @@
-import { nameMany } from './describe-losses.ts';
+import { maxNames, nameMany } from './describe-losses.ts';
 
 /**
  * Why a transaction may be restored in part. The operator's remedy is the same for all.
@@ -44,7 +44,13 @@ export function describeDoubts(doubts: readonly DoubtfulTransaction[]): readonly
     Map.groupBy(doubts, ({ topic, partition }) => `${topic}-${partition}`),
     ([name, own]) => {
       const offsets = [...new Set(own.map(({ offset }) => offset))].sort((one, other) => one - other);
-      return `${name}: a transaction may not be atomic; try an earlier --until, or check the records from the offsets ${nameMany(offsets.map(String))}`;
+      return `${name}: a transaction may not be atomic; try an earlier --until, or check the records from the offsets ${nameOffsets(offsets)}`;
     },
   );
+}
+
+/** A list that is cut ends with its last offset, so that an operator knows how far to check. */
+function nameOffsets(sorted: readonly number[]): string {
+  const named = nameMany(sorted.map(String));
+  return sorted.length > maxNames ? `${named} up to ${sorted.at(-1)}` : named;
 }
