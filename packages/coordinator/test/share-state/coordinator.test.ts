@@ -129,6 +129,10 @@ it("finds the partition as Kafka does, whose hash is over the topic's id in base
   const coordinator = createShareStateCoordinator({ partitionCount: 1000 }, { clock: createManualClock(), log });
   // "workers:bx18HmpTTE6cPA1bjB8qEA:0".hashCode() in Java
   expect(coordinator.partitionFor(key)).toBe(javaHash('workers:bx18HmpTTE6cPA1bjB8qEA:0') % 1000);
+  for (const [partition, groupId] of ['workers', 'others', '', 'workers', 'workers'].entries()) {
+    const expected = javaHash(`${groupId}:bx18HmpTTE6cPA1bjB8qEA:${partition}`) % 1000;
+    expect(coordinator.partitionFor({ ...key, groupId, partition })).toBe(expected);
+  }
 });
 
 function javaHash(text: string): number {

@@ -6,7 +6,7 @@ import { assertPartition, LoadedPartitions } from '../../driver/loaded-partition
 import { OpenCalls } from '../../driver/open-calls.ts';
 import { StatePartition } from '../../driver/state-partition.ts';
 import type { Unserved } from '../../managed/calls.ts';
-import { groupPartition } from '../../records/group-partition.ts';
+import { groupPartition, hashCode } from '../../records/group-partition.ts';
 import type { CallToken } from '../../state/effects.ts';
 import {
   type ResolvedShareStateOptions,
@@ -51,6 +51,8 @@ class DrivenShareStateCoordinator implements ShareStateCoordinator {
   readonly #timer: DeadlineTimer;
   /** The counters of unloaded partitions. */
   readonly #counters = { snapshots: 0, updates: 0, failedAppends: 0 };
+  /** A request names one group for many partitions, and its id may have 32,000 characters. */
+  #lastGroup = { groupId: '', hash: 0 };
   #lastToken = 0;
   #closed = false;
 
@@ -71,7 +73,8 @@ class DrivenShareStateCoordinator implements ShareStateCoordinator {
   partitionFor({ groupId, topicId, partition }: SharePartitionKey): number {
     // Kafka writes the id of a topic in base64.
     const id = Buffer.from(topicId.replaceAll('-', ''), 'hex').toString('base64url');
-    return groupPartition(`${groupId}:${id}:${partition}`, this.#partitionCount);
+    if (groupId !== this.#lastGroup.groupId) this.#lastGroup = { groupId, hash: hashCode(groupId) };
+    return groupPartition(`:${id}:${partition}`, this.#partitionCount, this.#lastGroup.hash);
   }
 
   async load(index: number): Promise<void> {

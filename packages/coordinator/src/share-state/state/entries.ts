@@ -1,3 +1,4 @@
+import { getOrSet } from '@streambus/runtime';
 import type { SharePartitionKey } from '../../api/share-state.ts';
 import type { AppendId } from '../../state/effects.ts';
 import type { BatchList } from './batches.ts';
@@ -21,9 +22,12 @@ export interface Entry {
   isDurable: boolean;
 }
 
-/** The entries of a partition of the log, by topic. */
+/**
+ * The entries of a partition of the log, by topic, group and partition. A group's id is a key of its own, so that a very
+ * long one is hashed once for a request and not for each of its partitions.
+ */
 export class Entries {
-  readonly #topics = new Map<string, Map<string, Entry>>();
+  readonly #topics = new Map<string, Map<string, Map<number, Entry>>>();
   #size = 0;
 
   get size(): number {
@@ -31,7 +35,7 @@ export class Entries {
   }
 
   get(key: SharePartitionKey): Entry | undefined {
-    return this.#topics.get(key.topicId)?.get(textOf(key));
+    return this.#topics.get(key.topicId)?.get(key.groupId)?.get(key.partition);
   }
 
   /** Adds an entry without a state, in the place of an earlier one. */
@@ -48,29 +52,26 @@ export class Entries {
       lastAppendId: undefined,
       isDurable: true,
     };
-    const ofTopic = this.#topics.get(key.topicId) ?? new Map<string, Entry>();
-    this.#topics.set(key.topicId, ofTopic);
-    ofTopic.set(textOf(key), entry);
+    const groups = getOrSet(this.#topics, key.topicId, () => new Map());
+    getOrSet(groups, key.groupId, () => new Map()).set(key.partition, entry);
     this.#size++;
     return entry;
   }
 
   delete(key: SharePartitionKey): void {
-    const ofTopic = this.#topics.get(key.topicId);
-    if (ofTopic?.delete(textOf(key)) !== true) return;
+    const groups = this.#topics.get(key.topicId);
+    const partitions = groups?.get(key.groupId);
+    if (groups === undefined || partitions?.delete(key.partition) !== true) return;
     this.#size--;
-    if (ofTopic.size === 0) this.#topics.delete(key.topicId);
+    if (partitions.size === 0) groups.delete(key.groupId);
+    if (groups.size === 0) this.#topics.delete(key.topicId);
   }
 
   topicIds(): Iterable<string> {
     return this.#topics.keys();
   }
 
-  ofTopic(topicId: string): Iterable<Entry> {
-    return this.#topics.get(topicId)?.values() ?? [];
+  *ofTopic(topicId: string): Iterable<Entry> {
+    for (const partitions of this.#topics.get(topicId)?.values() ?? []) yield* partitions.values();
   }
-}
-
-function textOf({ groupId, partition }: SharePartitionKey): string {
-  return `${partition}-${groupId}`;
 }
