@@ -92,20 +92,18 @@ export function costlyRequests(api: Api, target: Target): CostlyRequest[] {
       return encodeRequest(api, version, { correlationId: 1, clientId: 'amplification' }, body as never);
     },
   });
-  const ofGroups: Content[] = 'groupId' in api.request ? ['long group'] : [];
   const filled = [...fieldsBelow(api.request, version)].flatMap(([path, field]) =>
-    contentsOf(field, version)
-      .concat(field.type === 'array' ? ofGroups : [])
-      .map((content) => request(path, content)),
+    contentsOf(field, version, 'groupId' in api.request).map((content) => request(path, content)),
   );
   return [...filled, request(undefined, 'repeated'), request(undefined, 'long names')];
 }
 
-function contentsOf(field: Field, version: number): Content[] {
+function contentsOf(field: Field, version: number, hasGroup: boolean): Content[] {
   if (field.type === 'bytes' || field.type === 'records') return ['large'];
   if (field.type !== 'array') return [];
   const types = typeof field.items === 'string' ? [field.items] : present(field.items, version).map(([, f]) => f.type);
-  return ['repeated', 'distinct', types.includes('string') ? 'long items' : 'long names'];
+  const contents: Content[] = ['repeated', 'distinct', types.includes('string') ? 'long items' : 'long names'];
+  return hasGroup ? [...contents, 'long group'] : contents;
 }
 
 const presentFields = new Map<Fields, [string, Field][][]>();

@@ -1,4 +1,6 @@
 import type { SharePartitionKey } from '@streambus/coordinator';
+import { getOrSet } from '@streambus/runtime';
+import { partitionKey } from './share-sessions.ts';
 
 /**
  * Values by share partition. A group's id is a key of its own, so that it is hashed once for a request and not for each of
@@ -7,25 +9,22 @@ import type { SharePartitionKey } from '@streambus/coordinator';
 export class SharePartitionMap<Value> {
   readonly #groups = new Map<string, Map<string, Value>>();
 
-  get size(): number {
-    let size = 0;
-    for (const partitions of this.#groups.values()) size += partitions.size;
-    return size;
+  get isEmpty(): boolean {
+    return this.#groups.size === 0;
   }
 
-  get({ groupId, topicId, partition }: SharePartitionKey): Value | undefined {
-    return this.#groups.get(groupId)?.get(`${topicId}-${partition}`);
+  get(key: SharePartitionKey): Value | undefined {
+    return this.#groups.get(key.groupId)?.get(partitionKey(key));
   }
 
-  set({ groupId, topicId, partition }: SharePartitionKey, value: Value): void {
-    const partitions = this.#groups.get(groupId) ?? new Map<string, Value>();
-    this.#groups.set(groupId, partitions.set(`${topicId}-${partition}`, value));
+  set(key: SharePartitionKey, value: Value): void {
+    getOrSet(this.#groups, key.groupId, () => new Map()).set(partitionKey(key), value);
   }
 
-  delete({ groupId, topicId, partition }: SharePartitionKey): void {
-    const partitions = this.#groups.get(groupId);
-    partitions?.delete(`${topicId}-${partition}`);
-    if (partitions?.size === 0) this.#groups.delete(groupId);
+  delete(key: SharePartitionKey): void {
+    const partitions = this.#groups.get(key.groupId);
+    partitions?.delete(partitionKey(key));
+    if (partitions?.size === 0) this.#groups.delete(key.groupId);
   }
 
   /** A copy, so the map may change meanwhile. */

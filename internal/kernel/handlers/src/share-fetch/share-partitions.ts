@@ -54,11 +54,6 @@ export class SharePartitions {
     services.stopping.addEventListener('abort', () => this.#stop(), { once: true });
   }
 
-  /** The number of partitions in memory. */
-  get size(): number {
-    return this.#entries.size;
-  }
-
   /**
    * Returns a partition of a topic as the group sees it, without waiting if it is loaded.
    *
@@ -186,7 +181,7 @@ export class SharePartitions {
         entry.isUsed = false;
       }
     }
-    if (this.#entries.size > 0) {
+    if (!this.#entries.isEmpty) {
       this.#sweeper = this.#services.clock.setTimer(sweepIntervalMs, () => this.#sweep());
     }
   }

@@ -65,7 +65,9 @@ async function describeGroup(services: Services, context: RequestContext, group:
   );
   // The ends are read last: records that arrive and finish in between then overstate the lag instead of hiding it.
   const ends = await services.replicaPositions.highWatermarks(
-    read.flatMap(({ topicName: name, states = [] }) => states.map(({ index }) => ({ name, partition: index }))),
+    read.flatMap(({ topicName: name, states = [] }) =>
+      states.flatMap(({ index, summary }) => (summary === undefined ? [] : { name, partition: index })),
+    ),
   );
   const described = read.map(({ topicName, topicId, partitions, states }) => {
     if (states === undefined) return refusedTopic(topicName, partitions);
