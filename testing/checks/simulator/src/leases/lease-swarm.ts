@@ -6,6 +6,8 @@ export interface LeaseSwarmOptions extends SeedRange {
   /** The name of a bug to plant. */
   readonly planted?: string | undefined;
   readonly stopAtFirst: boolean;
+  /** Stops before the end of the range. */
+  readonly isEnough?: (failed: readonly LeaseFailure[]) => boolean;
 }
 
 /** Runs seeds on threads of their own, in which the adapters of the machine are replaced. */
@@ -18,7 +20,7 @@ export async function runLeaseSwarm(options: LeaseSwarmOptions): Promise<{ seeds
   await runOnWorkers(options, {
     url: new URL('./worker.ts', import.meta.url),
     workerData: options.planted,
-    shouldStop: () => options.stopAtFirst && tally.failed.length > 0,
+    shouldStop: () => (options.stopAtFirst && tally.failed.length > 0) || options.isEnough?.(tally.failed) === true,
     onReport,
     onCrash: (seed, message) => onReport([{ seed, way: 'a run', message, trace: [] }]),
   });
