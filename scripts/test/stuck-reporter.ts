@@ -5,12 +5,14 @@ import { whereIs } from './where-is.ts';
 
 const isOrdinary = process.env['TEST_SET'] === 'ordinary';
 
-/** Longer than any long test may take. */
+/** Longer than a long test may take, unless it has a timeout of its own. */
 const longLimitMs = 35 * 60_000;
 /** The first files of a fresh clone compile most of the repository. */
 const loadLimitMs = isOrdinary ? 120_000 : longLimitMs;
-/** In this time an ordinary test that has timed out cleans up and reports its own error. */
-const graceMs = 3000;
+/** In this time a test that has timed out cleans up and reports its own error. */
+const graceMs = isOrdinary ? 3000 : 5 * 60_000;
+/** A timer with a longer delay fires at once. */
+const maxTimerMs = 2 ** 31 - 1;
 /** How long a stuck worker may take to say where it is. */
 const maxResponseMs = isOrdinary ? 2000 : 20_000;
 
@@ -21,14 +23,15 @@ interface WorkerCall {
 }
 
 /**
- * Ends a file in which nothing has happened for longer than any test may take: what never returns to the event loop, or waits while a file
+ * Ends a file in which nothing has happened for longer than any of its tests may take: what never returns to the event loop, or waits while a file
  * is loaded, has no time limit in vitest. Names the file, shows where its worker is, and kills that, which vitest counts as
  * a failure. TEST_STUCK_MS sets another limit.
  */
 export default class StuckReporter implements Reporter {
-  /** Both are by the path of the test file. */
+  /** All are by the path of the test file. */
   readonly #workers = new Map<string, ChildProcess>();
   readonly #timers = new Map<string, NodeJS.Timeout>();
+  readonly #limitsMs = new Map<string, number>();
 
   onInit(vitest: Vitest): void {
     // whereIs looks into them with the inspector.
@@ -43,10 +46,12 @@ export default class StuckReporter implements Reporter {
   }
 
   onTestModuleQueued(module: TestModule): void {
-    this.#watch(module, loadLimitMs);
+    this.#limitsMs.set(module.moduleId, loadLimitMs);
+    this.#watch(module);
   }
 
   onTestModuleCollected(module: TestModule): void {
+    this.#limitsMs.set(module.moduleId, testLimitMs(module));
     this.#watch(module);
   }
 
@@ -68,8 +73,8 @@ export default class StuckReporter implements Reporter {
     for (const timer of this.#timers.values()) clearTimeout(timer);
   }
 
-  #watch(module: TestModule, defaultMs = testLimitMs(module)): void {
-    const limitMs = Number(process.env['TEST_STUCK_MS'] ?? defaultMs);
+  #watch(module: TestModule): void {
+    const limitMs = Number(process.env['TEST_STUCK_MS'] ?? this.#limitsMs.get(module.moduleId) ?? loadLimitMs);
     clearTimeout(this.#timers.get(module.moduleId));
     this.#timers.set(
       module.moduleId,
@@ -86,7 +91,9 @@ export default class StuckReporter implements Reporter {
   }
 }
 
-function testLimitMs({ project }: TestModule): number {
+function testLimitMs({ project, children }: TestModule): number {
   const { testTimeout, hookTimeout } = project.config;
-  return isOrdinary && testTimeout > 0 ? Math.max(testTimeout, hookTimeout) + graceMs : longLimitMs;
+  const defaultMs = isOrdinary && testTimeout > 0 ? Math.max(testTimeout, hookTimeout) + graceMs : longLimitMs;
+  const longestMs = [...children.allTests()].reduce((most, { options }) => Math.max(most, options.timeout ?? 0), 0);
+  return Math.min(Math.max(defaultMs, longestMs + graceMs), maxTimerMs);
 }

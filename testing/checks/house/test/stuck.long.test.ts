@@ -61,9 +61,22 @@ it('a stuck file ends only its own worker', async () => {
   ]);
 });
 
+it('a test may use a timeout of its own that exceeds the limit of its file', async () => {
+  const directory = makeTestDirectory();
+  // Without that timeout, the limit is 100 ms and a grace period of three seconds.
+  const source = "it('is slow', () => new Promise((resolve) => setTimeout(resolve, 8000)), 60_000);";
+  writeFileSync(join(directory, 'slow.test.mjs'), source);
+  writeFileSync(
+    join(directory, 'vitest.config.mjs'),
+    'export default { test: { globals: true, testTimeout: 100, hookTimeout: 100 } };',
+  );
+  expect(await runStuck(directory, undefined)).toEqual({ code: 0, output: '' });
+});
+
+/** @param limitMs - without it, the limits of ordinary tests apply */
 async function runStuck(
   directory: string,
-  limitMs: number,
+  limitMs: number | undefined,
 ): Promise<{ readonly code: number; readonly output: string }> {
   const reporter = join(root, 'scripts', 'test', 'stuck-reporter.ts');
   const args = [
@@ -73,7 +86,10 @@ async function runStuck(
     directory,
     `--reporter=${reporter}`,
   ];
-  const env = { ...process.env, TEST_STUCK_MS: `${limitMs}` };
+  const env = {
+    ...process.env,
+    ...(limitMs === undefined ? { TEST_SET: 'ordinary' } : { TEST_STUCK_MS: `${limitMs}` }),
+  };
   const run = spawn(process.execPath, args, { env, stdio: ['ignore', 'pipe', 'ignore'] });
   const [[code], output] = await Promise.all([once(run, 'close'), text(run.stdout)]);
   return { code, output };
