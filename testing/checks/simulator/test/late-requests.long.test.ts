@@ -8,7 +8,7 @@ import {
   neverHappened,
   runProductSwarm,
 } from '../src/product/product-swarm.ts';
-import { allowLongSwarms, expectFoundInProduct } from './support/swarms.ts';
+import { allowLongSwarms } from './support/swarms.ts';
 
 allowLongSwarms();
 
@@ -23,8 +23,10 @@ it(`every late request is fenced, or has the effect of a new one (TEST_SEED=${fi
 });
 
 it.each(Object.entries(lateBugs))('the simulation of late requests finds %s', async (planted, { foundBy }) => {
-  const invariants = ['A Fenced Copy Changes Nothing', 'The Client Goes On'];
-  const first = await expectFoundInProduct({ subject: common.subject, planted, seeds: 10 * seedsPerRound }, invariants);
+  const { failed } = await runProductSwarm({ ...common, seeds: 10 * seedsPerRound, planted, stopAtFirst: true });
+  const [first] = failed;
+  console.log(first && describeProductFailure(first));
+  expect(['A Fenced Copy Changes Nothing', 'The Client Goes On']).toContain(first?.violation?.invariant);
   expect(first?.summary.at(-1), 'the late copy has arrived').toMatch(/^the connection (stays|ends)/);
   expect(first?.summary.join()).toContain(foundBy);
 });

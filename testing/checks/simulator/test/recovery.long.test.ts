@@ -2,7 +2,6 @@ import { firstSeed, seedCount } from '@streambus/runtime/seeds';
 import { expect, it } from 'vitest';
 import { recoveryBugs } from '../src/plant/recovery-bugs.ts';
 import { describeProductFailure, neverHappened, runProductSwarm } from '../src/product/product-swarm.ts';
-import { expectFoundInProduct } from './support/swarms.ts';
 
 const minSeeds = seedCount(30);
 const common = {
@@ -26,6 +25,11 @@ it(`a survivor keeps its records and names every loss that it can know, in at le
 it.each(Object.entries(recoveryBugs).map(([name, bug]) => ({ name, ...bug })))(
   'the simulation of a lost majority finds $name: $what',
   async ({ name, violates }) => {
-    await expectFoundInProduct({ subject: 'recovery', planted: name, seeds: 300 }, [violates]);
+    const { failed, runs } = await runProductSwarm({ ...common, seeds: 300, planted: name });
+    console.log(`${name}: within ${runs} seeds: ${failed[0]?.violation?.message}`);
+    expect(
+      failed.map(({ violation }) => violation?.invariant),
+      `TEST_SEED=${firstSeed}`,
+    ).toEqual([violates]);
   },
 );

@@ -5,14 +5,7 @@ import { scoreBugs } from '../src/plant/score-bugs.ts';
 import { neverHappened, type ProductTally, runProductSwarm } from '../src/product/product-swarm.ts';
 import { healthyKinds, lastingFaultKinds, overlapKinds } from '../src/setup/sick-kinds.ts';
 import { runSwarm } from '../src/swarm/swarm.ts';
-import {
-  allowLongSwarms,
-  expectFoundInProduct,
-  expectPassingIncidents,
-  expectPassingSwarm,
-  kindsOf,
-  zerosOf,
-} from './support/swarms.ts';
+import { allowLongSwarms, expectPassingIncidents, expectPassingSwarm, kindsOf, zerosOf } from './support/swarms.ts';
 
 allowLongSwarms();
 
@@ -48,21 +41,19 @@ it('planned moves that overlap lose no record with acks=1', async () => {
 it.each(Object.entries(demotionBugs).map(([name, bug]) => ({ name, ...bug })))(
   'the simulation finds $name: $what',
   async ({ name, violates, foundBy }) => {
-    const search = { planted: name, seeds: 200 };
-    if (foundBy === 'healthy') await expectFoundInProduct({ ...search, subject: foundBy }, [violates]);
-    else {
-      const { failed } = await runSwarm({
-        ...search,
-        from: firstSeed,
-        maxMs: Infinity,
-        workers: 1,
-        kinds: kindsOf([foundBy]),
-        stopAtFirst: false,
-        isEnough: (sofar) => sofar.failed.some(({ invariant }) => invariant === violates),
-      });
-      console.log(`${name}: seed ${failed.at(-1)?.seed}: ${failed.at(-1)?.message}`);
-      expect(failed.at(-1)?.invariant, `TEST_SEED=${firstSeed}`).toBe(violates);
-    }
+    const options = { from: firstSeed, seeds: 200, maxMs: Infinity, workers: 1, stopAtFirst: true, planted: name };
+    const failed =
+      foundBy === 'healthy'
+        ? (await runProductSwarm({ ...options, subject: foundBy })).failed.map(({ seed, violation }) => ({
+            seed,
+            ...violation,
+          }))
+        : (await runSwarm({ ...options, kinds: kindsOf([foundBy]) })).failed;
+    console.log(`${name}: seed ${failed[0]?.seed}: ${failed[0]?.message}`);
+    expect(
+      failed.map(({ invariant }) => invariant),
+      `TEST_SEED=${firstSeed}`,
+    ).toEqual([violates]);
   },
 );
 

@@ -1,6 +1,6 @@
 import type { ProductBug } from './product-bugs.ts';
 
-/** A bug in the addition or removal of brokers, with the invariants of which it must violate one. */
+/** A bug in the addition or removal of brokers, with the invariants of which it violates one first. */
 interface MembershipBug extends Pick<ProductBug, 'what' | 'edits'> {
   readonly violates: readonly string[];
 }

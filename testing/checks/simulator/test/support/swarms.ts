@@ -4,7 +4,6 @@ import { expect, vi } from 'vitest';
 import {
   describeProductFailure,
   describeProductTally,
-  type ProductSwarmOptions,
   type ProductTally,
   runProductSwarm,
 } from '../../src/product/product-swarm.ts';
@@ -55,27 +54,6 @@ export async function expectPassingSwarm(
   expect(tally.runs).toBeGreaterThanOrEqual(seeds);
   expect(missing(tally), `never happened with TEST_SEED=${firstSeed}`).toEqual([]);
   return tally;
-}
-
-/** Runs seeds with a planted bug until one violates one of these invariants, because a bug can violate others first. */
-export async function expectFoundInProduct(
-  options: Pick<ProductSwarmOptions, 'subject' | 'planted' | 'seeds'>,
-  invariants: readonly string[],
-) {
-  const matchIn = ({ failed }: ProductTally) =>
-    failed.find(({ violation }) => invariants.includes(`${violation?.invariant}`));
-  const tally = await runProductSwarm({
-    ...options,
-    from: firstSeed,
-    maxMs: Number.POSITIVE_INFINITY,
-    workers: 1,
-    stopAtFirst: false,
-    isEnough: (sofar) => matchIn(sofar) !== undefined,
-  });
-  const found = matchIn(tally) ?? tally.failed[0];
-  console.log(`${options.planted}: within ${tally.runs} seeds: ${found?.violation?.message}`);
-  expect(invariants, `TEST_SEED=${firstSeed}`).toContain(found?.violation?.invariant);
-  return found;
 }
 
 export async function expectPassingProduct(
