@@ -30,7 +30,8 @@ jobs:
     name: ${{ matrix.shard }}
     needs: shards
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    # The simulator needs over 90 minutes of CPU time, and a runner may have only two cores.
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
