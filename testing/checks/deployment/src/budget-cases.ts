@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { connect } from '@streambus/client';
 import { apis, errorName } from '@streambus/kafka';
 import { connectKafka } from '@streambus-testing/harness';
+import { expect, vi } from 'vitest';
 import { buildUnderTest } from './build-under-test.ts';
 
 /** A broker with 256 MiB, whose budgets a case fills. */
@@ -60,6 +61,14 @@ async function register({ bootstrap }: Subject, subject: string, doc: string): P
 async function startCoordinator({ bootstrap }: Subject, keyType: 0 | 1): Promise<void> {
   using kafka = await connectKafka(bootstrap);
   requireSuccess((await kafka.call(apis.findCoordinator, 2, { key: 'first', keyType })).errorCode);
+}
+
+/** @throws Error while the coordinator is loading */
+async function hasTransactionalIds({ bootstrap }: Subject): Promise<boolean> {
+  using kafka = await connectKafka(bootstrap);
+  const listed = await kafka.call(apis.listTransactions, 1, { stateFilters: [], producerIdFilters: [] });
+  requireSuccess(listed.errorCode);
+  return listed.transactionStates.length > 0;
 }
 
 /** A case for each value of the label `budget`. */
@@ -171,7 +180,14 @@ export const budgetCases: Readonly<Record<string, BudgetCase>> = {
       }
     },
     remedy: 'transactional.id.expiration.ms',
-    recover: ({ restart }) => restart('transactional.id.expiration.ms=1000'),
+    async recover(subject) {
+      await subject.restart('transactional.id.expiration.ms=1000');
+      // The budget also looks free before the ids are loaded. They expire a minute after that.
+      for (const isExpected of [true, false]) {
+        const check = async () => expect(await hasTransactionalIds(subject)).toBe(isExpected);
+        await vi.waitFor(check, { timeout: 120_000, interval: 500 });
+      }
+    },
   },
 
   security_entries: {
