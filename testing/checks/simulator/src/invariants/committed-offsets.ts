@@ -10,7 +10,7 @@ export const committedOffsets: CreateInvariant = (violated) => {
   return {
     name: 'Committed Offsets',
     source: 'coordinator: an acknowledged commit is what the next fetch gives',
-    onCommit(step, { group, partition, offset, passesGaps }) {
+    onCommit(step, { group, partition, offset, passesGaps, isStoredStart }) {
       if (passesGaps) passingGaps.add(group);
       const key = `${group}/${partition}`;
       const unacknowledged = open.get(key) ?? new Set();
@@ -21,6 +21,8 @@ export const committedOffsets: CreateInvariant = (violated) => {
         unacknowledged.delete(offset);
         stored.set(key, offset);
       } else {
+        // No program asks for a stored start. "Inputs Are Counted Once" checks that it passes no record.
+        if (isStoredStart && !stored.has(key)) return;
         const expected = stored.get(key) ?? -1;
         const isExpected = passingGaps.has(group) ? offset >= expected : offset === expected;
         if (!isExpected && !unacknowledged.has(offset)) {

@@ -83,6 +83,8 @@ export interface CommittedOffset {
   readonly offset: number;
   /** The group's client also commits past markers and aborted records, which its program does not see. */
   readonly passesGaps?: boolean;
+  /** Our client has committed it by itself, as the place where the group began to read. */
+  readonly isStoredStart?: boolean;
 }
 
 /** What a member of a group is to do. */

@@ -52,7 +52,8 @@ export class OffsetCommitter {
       return undefined;
     }
     const offset = result.committedOffset;
-    observer.onCommit('read', { group, partition: `${topic}-${partition}`, offset });
+    const isStoredStart = result.metadata?.startsWith(`streambus-start:${offset}:`) ?? false;
+    observer.onCommit('read', { group, partition: `${topic}-${partition}`, offset, isStoredStart });
     return offset;
   }
 

@@ -33,6 +33,9 @@ const auditLimitUs = 10_000_000;
 /** A broker can still be demoted for delays of this age, so an earlier calm is not yet convergence. */
 const delaysCountForUs = 2_000_000;
 
+/** Within this time after a demotion ends, a broker that has waited for its turn is demoted, also by a new controller. */
+const nextDemotionWithinUs = 1_000_000;
+
 /** Damage that was not found earlier shows when everything is read in the end, and is healed within this time. */
 const repairLimitUs = 20_000_000;
 const readAgainAfterUs = 250_000;
@@ -72,7 +75,19 @@ export async function awaitBrokerConvergence(parts: BrokerConvergenceParts): Pro
   return tookMs;
 }
 
-function runUntilConverged(parts: BrokerConvergenceParts, limitUs: number): Promise<boolean> {
+/** Only one machine is demoted at a time, so the cluster looks healthy for a moment between two demotions. */
+async function runUntilConverged(parts: BrokerConvergenceParts, limitUs: number): Promise<boolean> {
+  const { figures } = parts.checker.brokers;
+  let endedDemotions = 0;
+  for (let untilUs = limitUs; await runUntilHealthy(parts, untilUs); untilUs += nextDemotionWithinUs) {
+    if (figures.demotions === endedDemotions) return true;
+    endedDemotions = figures.demotions;
+    await parts.world.run(nextDemotionWithinUs);
+  }
+  return false;
+}
+
+function runUntilHealthy(parts: BrokerConvergenceParts, limitUs: number): Promise<boolean> {
   const { world } = parts;
   let nextLookUs = 0;
   return world.runUntil(() => {
