@@ -38,6 +38,7 @@ export class Applications {
   readonly #calls = new Map<string, Sample[]>();
   readonly #arrivals = new Map<string, Arrivals>();
   readonly #warmingUp = new Set<string>();
+  #runningRoutines = 0;
 
   constructor(incident: Incident) {
     this.#incident = incident;
@@ -98,6 +99,8 @@ export class Applications {
   }
 
   async checkQueue(program: Program): Promise<void> {
+    // A routine finishes its last round after the incident, and the job that it promotes waits for a moment.
+    while (this.#runningRoutines > 0) await program.sleep(50);
     await using cluster = this.connect(program);
     const { waiting, failed } = await this.#queueOf(cluster).counts();
     if (waiting + failed > 0) this.#incident.violated('Nothing Is Lost', 'jobs', `${waiting} wait, ${failed} failed`);
@@ -206,6 +209,7 @@ export class Applications {
     const firstPause = random.below(calls.length);
     // The first round describes a group, which has to exist.
     while (this.#warmingUp.has('consumer-0')) await program.sleep(50);
+    this.#runningRoutines++;
     for (let round = 0; !incident.isOver; round++) {
       const unique = this.#groupOf(`${process.name}-${round}`);
       for (const [index, [name, call]] of calls.entries()) {
@@ -214,6 +218,7 @@ export class Applications {
       }
       this.#warmingUp.delete(process.name);
     }
+    this.#runningRoutines--;
   }
 
   #callerOf(program: Program): Omit<Caller, 'name'> {
