@@ -92,6 +92,9 @@ type JoinRequest = RequestOf<typeof apis.joinGroup>;
 type SyncRequest = RequestOf<typeof apis.syncGroup>;
 type Respond = (response: object) => void;
 
+/** How long the coordinator takes to store an assignment. It refuses commits meanwhile, which runs must often meet. */
+const storeMs = 1000;
+
 const noAssignment = new Uint8Array();
 const notJoined = { generationId: -1, protocolType: null, protocolName: '', leader: '', members: [] };
 
@@ -174,13 +177,18 @@ export class ClassicGroup extends Group {
   #sync({ memberId, assignments }: SyncRequest, respond: Respond): void {
     this.#syncs.set(memberId, respond);
     this.#renewUnlessWaiting(memberId, '');
-    if (this.#state === 'syncing' && assignments.length > 0) {
-      this.#state = 'stable';
-      this.#assignments = assignments;
-      for (const { memberId: owner, assignment } of assignments)
-        for (const partition of partitionsOf(assignment)) this.owners.set(partition, owner);
-    }
+    const { generation } = this;
     if (this.#state === 'stable') this.#endSyncs(0);
+    else if (assignments.length > 0) this.clock.setTimer(storeMs, () => this.#onStored(generation, assignments));
+  }
+
+  #onStored(generation: number, assignments: SyncRequest['assignments']): void {
+    if (this.#state !== 'syncing' || generation !== this.generation) return;
+    this.#state = 'stable';
+    this.#assignments = assignments;
+    for (const { memberId: owner, assignment } of assignments)
+      for (const partition of partitionsOf(assignment)) this.owners.set(partition, owner);
+    this.#endSyncs(0);
   }
 
   #endSyncs(errorCode: number): void {

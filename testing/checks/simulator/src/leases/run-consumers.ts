@@ -66,6 +66,8 @@ export class ConsumerRun {
       () => !this.#waiting.has('1 0'),
     );
     this.#append(1, backlog);
+    // A handler has just begun, so a rebalance that started now would always end before its commit.
+    await stage.pass(random.below(slowWorkMs));
     if (this.#hasGroup) this.#start('second');
     await stage.pass(random.below(3 * slowWorkMs));
 
