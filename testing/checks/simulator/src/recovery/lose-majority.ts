@@ -15,6 +15,8 @@ import type { RecoveryTraits } from './recovery-traits.ts';
 interface Truth {
   readonly metadata: MetadataState | undefined;
   readonly commit: number;
+  /** The term of the entry at `commit`. */
+  readonly commitTerm: number;
 }
 
 const topics = { full: 2, thin: 3 } as const;
@@ -130,6 +132,7 @@ export class LostMajority {
     }
     const lives = this.#site.members.flatMap(({ life }) => (life?.hasMetadata === true ? [life] : []));
     const commit = Math.max(...lives.map(({ node }) => node.status().commit));
+    const commitTerm = Math.max(...lives.map(({ watch }) => (watch.commit < commit ? 0 : (watch.termAt(commit) ?? 0))));
     for (const member of this.#others) member.kill('unsynced');
     await this.#program.sleep(random.below(500));
     survivor.kill(anyLoss());
@@ -138,7 +141,7 @@ export class LostMajority {
     if (survivorState === 'survivor cut off') for (const way of ways) stage.network.mend(...way);
     delayLinks(stage.traits.linkMs);
     for (const way of ways) stage.network.clear(...way);
-    return { metadata: this.#site.metadata, commit };
+    return { metadata: this.#site.metadata, commit, commitTerm };
   }
 
   #checkEpochs({ metadata }: Truth): void {
@@ -220,9 +223,11 @@ export class LostMajority {
       'Acknowledged Records Stay',
       missing.filter(({ phase }) => phase === 'recovered' || (hadReplica && phase === 'all in sync')),
     );
+    // A leader that is cut off keeps appending, so a stale log can be as long as the committed one.
+    const isStale = report.lastTerm < truth.commitTerm || report.lastIndex < truth.commit;
     if (condition !== undefined && condition !== 'in-sync') {
       if (missing.length > 0) stage.count('losses named by partition');
-    } else if (hadReplica && report.lastIndex < truth.commit) {
+    } else if (hadReplica && isStale) {
       // The command says that every partition may lack records in this case, which the survivor cannot detect.
       if (missing.length > 0) stage.count('losses of a stale survivor');
     } else {

@@ -10,6 +10,7 @@ import { pick } from '../setup/pick.ts';
 
 /** The parts of the output of `cluster recover --json` that are checked. */
 export interface PrintedReport {
+  readonly lastTerm: number;
   readonly lastIndex: number;
   readonly topics: readonly { readonly name: string; readonly partitions: readonly string[] }[];
 }
