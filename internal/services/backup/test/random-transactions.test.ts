@@ -3,7 +3,7 @@ import { seedRange } from '@streambus/runtime/seeds';
 import { createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
 import { metadataOf } from './simulated-metadata.ts';
-import { coordinator, type Draw, type Entry, TransactionHistory } from './transaction-history.ts';
+import { type ClockChanges, coordinator, type Draw, type Entry, TransactionHistory } from './transaction-history.ts';
 import { startMs, WrittenBackup } from './written-backup.ts';
 
 const seeds = seedRange(6, 250);
@@ -62,7 +62,7 @@ function covers(warning: string, offset: number): boolean {
 }
 
 /** @returns the faults of a restore, and its warnings about atomicity */
-async function check(seed: number, isUpgraded: readonly boolean[], removes: boolean, clockChanges = 0) {
+async function check(seed: number, isUpgraded: readonly boolean[], removes: boolean, clockChanges: ClockChanges = 0) {
   const random = createSeededRandom(seed);
   const draw: Draw = (below) => random.below(below);
   const history = new TransactionHistory(draw, isUpgraded, clockChanges);
@@ -123,6 +123,15 @@ it.each(versions)("does so when the coordinator's clock changes, with markers of
   const found: string[] = [];
   for (const seed of seeds) {
     const { faults } = await check(seed, isUpgraded, seed % 2 === 0, 1 + (seed % 3));
+    found.push(...faults.map((fault) => `TEST_SEED=${seed}: ${fault}`));
+  }
+  expect(found).toEqual([]);
+});
+
+it.each(versions)('does so when that clock goes back for a while, with markers of $markers', async ({ isUpgraded }) => {
+  const found: string[] = [];
+  for (const seed of seeds) {
+    const { faults } = await check(seed, isUpgraded, seed % 2 === 0, 'back');
     found.push(...faults.map((fault) => `TEST_SEED=${seed}: ${fault}`));
   }
   expect(found).toEqual([]);

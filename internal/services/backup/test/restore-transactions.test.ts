@@ -107,10 +107,49 @@ describe('a transaction whose marker was not saved', () => {
     expect((await restore(batchesOf('1:a'), states)).problems).toEqual([]);
   });
 
+  it.each([
+    {
+      what: 'its decision',
+      first: stamped(data(0), commit(0, 500), data(0)),
+      states: [state('PrepareCommit', 400), state('PrepareCommit', 2900), state('PrepareCommit', -60_000)],
+    },
+    {
+      what: 'its compacted decision in version 2',
+      first: stamped(data(0), commit(1, 500), data(1)),
+      states: [gap(), state('PrepareCommit', -60_000, version2(3))],
+    },
+  ])("is named if the coordinator's clock has gone back after $what", async ({ first, states }) => {
+    const { doubtfulTransactions } = await restore(first, states);
+    expect(doubtfulTransactions).toContainEqual({ topic: 't', partition: 0, offset: 2, reason: 'marker-ambiguous' });
+  });
+
   it.each([2000, 8000])('is not taken for its predecessor, which was committed at %i', async (atMs) => {
     const states = [state('PrepareCommit', atMs), state('CompleteCommit', 8500), state('Ongoing', 9000)];
     const { abortedTransactions } = await restore(batchesOf('1:a', `commit 1 ${atMs}`, '1:b'), states);
     expect(abortedTransactions.filter(({ fromOffset }) => fromOffset > 0)).toEqual([]);
+  });
+});
+
+describe('an open transaction beside a commit marker of an earlier version', () => {
+  const position = { completeMs: startMs + 5000 };
+  const restoreWith = (circumstances: Circumstances) =>
+    restore(
+      stamped(data(0), commit(0, 500), data(0)),
+      [state('PrepareCommit', 400), state('PrepareCommit', 2000), state('Ongoing', 2100)],
+      stamped(data(0), commit(0, 2050)),
+      circumstances,
+    );
+
+  it("is named if only the coordinator's clock shows that it began later", async () => {
+    const { doubtfulTransactions } = await restoreWith({ position });
+    expect(doubtfulTransactions).toEqual([{ topic: 't', partition: 0, offset: 2, reason: 'marker-ambiguous' }]);
+  });
+
+  it.each([
+    { what: 'together with its partition' },
+    { what: 'by an earlier upload', position, earlier: { [`${coordinatorId}/0`]: { endOffset: 3 } } },
+  ])('is no loss if its start was saved $what', async (circumstances) => {
+    expect((await restoreWith(circumstances)).problems).toEqual([]);
   });
 });
 

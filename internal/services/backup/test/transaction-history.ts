@@ -28,31 +28,55 @@ export interface Entry {
 /** The index of `__transaction_state`, which follows the three partitions of `t`. */
 export const coordinator = 3;
 
+export type ClockChanges = number | 'back';
+
+/** From a true time on, the coordinator's clock has an error. */
+interface ClockError {
+  readonly sinceMs: number;
+  readonly errorMs: number;
+}
+
+function drawChanges(draw: Draw, count: number): ClockError[] {
+  const errors = [];
+  for (let sinceMs = 0; errors.length < count;) {
+    sinceMs += draw(errors.length === 0 ? 7000 : 3000);
+    const sizeMs = draw([1, 1, 500, 5000, 50_000, 500_000, 7_200_000][draw(7)] ?? 1);
+    errors.push({ sinceMs, errorMs: draw(2) === 0 ? sizeMs : -sizeMs });
+  }
+  return errors;
+}
+
+function drawStepBack(draw: Draw): ClockError[] {
+  const sinceMs = draw(6000);
+  return [
+    { sinceMs, errorMs: -draw([5000, 50_000, 500_000][draw(3)] ?? 1) },
+    { sinceMs: sinceMs + draw(4000), errorMs: 0 },
+  ];
+}
+
 /** The batches that two producers and their coordinator write in about ten seconds. */
 export class TransactionHistory {
   readonly logs: readonly Entry[][] = [[], [], [], []];
   readonly #draw: Draw;
   readonly #skews: readonly number[];
   readonly #isUpgraded: readonly boolean[];
-  /** From each true time on, the coordinator's clock has an error. */
-  readonly #errors: { readonly sinceMs: number; readonly errorMs: number }[] = [];
+  readonly #errors: readonly ClockError[];
+  readonly #slowOdds: number;
   #count = 0;
   #nowMs = 0;
 
   /**
    * @param isUpgraded - for each partition, whether its leader stores the time of a decision in the marker
-   * @param clockChanges - how often the coordinator's clock is set, or a broker with another clock takes over
+   * @param clockChanges - how often the coordinator's clock is set, or a broker with another clock takes over.
+   *   `back`: it is behind for a while and then right again, and more writes are slow
    */
-  constructor(draw: Draw, isUpgraded: readonly boolean[], clockChanges: number) {
+  constructor(draw: Draw, isUpgraded: readonly boolean[], clockChanges: ClockChanges) {
     this.#draw = draw;
+    this.#slowOdds = clockChanges === 'back' ? 5 : 12;
     this.#isUpgraded = isUpgraded;
     const spread = [0, 50, 2000][draw(3)] ?? 0;
     this.#skews = this.logs.map(() => [0, spread, draw(spread + 1)][draw(3)] ?? 0);
-    for (let sinceMs = 0; this.#errors.length < clockChanges;) {
-      sinceMs += draw(this.#errors.length === 0 ? 7000 : 3000);
-      const sizeMs = draw([1, 1, 500, 5000, 50_000, 500_000, 7_200_000][draw(7)] ?? 1);
-      this.#errors.push({ sinceMs, errorMs: draw(2) === 0 ? sizeMs : -sizeMs });
-    }
+    this.#errors = clockChanges === 'back' ? drawStepBack(draw) : drawChanges(draw, clockChanges);
     for (const producerId of [1, 2]) this.#play(producerId, draw(3) === 0 ? 2 : 0);
     for (const log of this.logs) log.sort((one, other) => one.atMs - other.atMs);
   }
@@ -64,7 +88,7 @@ export class TransactionHistory {
   }
 
   #delay(): number {
-    return 1 + this.#draw(this.#draw(12) === 0 ? 3000 : 60);
+    return 1 + this.#draw(this.#draw(this.#slowOdds) === 0 ? 3000 : 60);
   }
 
   #store(state: Omit<StoredTransaction, 'updatedMs'>): void {

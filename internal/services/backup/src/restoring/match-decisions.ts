@@ -46,6 +46,8 @@ export interface Decisions {
   readonly late: Map<number, Decision[]>;
   /** The last state, whether it is a decision or not. */
   readonly states: Map<number, SavedTransaction>;
+  /** The producers whose last state is `Ongoing` and was uploaded in time, so all their markers are saved. */
+  readonly begunInTime: Set<number>;
   /** The first late state, if compaction may have removed a decision before it. */
   readonly replaced: Map<number, StoredTransaction>;
   /** The epoch of the last commit in version 2 that only a marker shows to be in time. */
@@ -78,6 +80,7 @@ export function noDecisions(completeMs: number, clockSkewMs: number): Decisions 
     highestMs: new Map(),
     late: new Map(),
     states: new Map(),
+    begunInTime: new Set(),
     replaced: new Map(),
     recovered: new Map(),
     afterGap: new Map(),
@@ -177,12 +180,28 @@ export function classifyOpen(
   const own = ofOpen.get(open);
   if (own === transaction && mayLackMarker) return { isKept: true };
   if (own !== undefined) return { isKept: false, isGuess: own.state === 'PrepareCommit' && isInTime(decisions, own) };
+  if (savedMs >= transaction.updatedMs && mayHideEarlier(decisions, transaction, open))
+    return { isKept: false, isGuess: true };
   return { isKept: false, isGuess: mayLackMarker && !hasMarker(transaction, markers, clockSkewMs) };
+}
+
+/**
+ * Whether an open transaction may belong to a decision before the last one in time. That one only looks early if the
+ * coordinator's clock has gone back: after commits at 2900 and "100", the first may still lack its marker at 3000.
+ */
+function mayHideEarlier({ highestMs }: Decisions, last: SavedTransaction, open: OpenTransaction): boolean {
+  if (last.transactionVersion >= 2 && markerEpoch(last) > open.producerEpoch + 1) return true;
+  return last.updatedMs < (highestMs.get(open.producerId) ?? -1);
 }
 
 /** Whether the transaction has added the partition. */
 export function includes({ partitions }: StoredTransaction, { topic, partition }: SettledPartition): boolean {
   return partitions.get(topic)?.has(partition) === true;
+}
+
+/** One pass of one broker has saved both, so the state came before the end of the partition. */
+export function isSavedWith({ savedMs, updatedMs }: SavedTransaction, partition: SettledPartition): boolean {
+  return savedMs === partition.savedMs && updatedMs <= savedMs;
 }
 
 function commits({ transaction, committed }: Decision, partition: SettledPartition, epoch: number): boolean {

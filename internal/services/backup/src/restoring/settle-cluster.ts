@@ -184,6 +184,10 @@ async function settleCoordinators(
   for (const partition of partitions) {
     if (partition.topic !== transactionsTopicName || partition.log.isEmpty) continue;
     const latest = await readCoordinator(partition, decisions, matcher, dependencies);
+    for (const { state, offset, producerId, transactionVersion } of latest.values()) {
+      if (state === 'Ongoing' && transactionVersion < 2 && offset < (await dependencies.savedEnd(partition.key)))
+        decisions.begunInTime.add(producerId);
+    }
     const records = Array.from(latest, ([id, stored]) => transactionRecord(id, endedState(stored, completeMs)));
     await appendRecords(partition, records, completeMs);
   }
@@ -195,7 +199,7 @@ async function readCoordinator(
   decisions: Decisions,
   matcher: DecisionMatcher,
   { compression, correctTime, savedEnd }: SettleDependencies,
-): Promise<ReadonlyMap<string, StoredTransaction>> {
+): Promise<ReadonlyMap<string, SavedTransaction>> {
   const latest = new Map<string, SavedTransaction>();
   const { completeMs } = decisions;
   const savedMs = partition.position?.completeMs ?? 0;

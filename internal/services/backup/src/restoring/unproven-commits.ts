@@ -1,7 +1,13 @@
 import { markerEpoch } from '@streambus/coordinator';
 import { type Doubt, type DoubtfulTransaction, doubtAt } from './doubtful-transactions.ts';
-import { findBesideAborted } from './legacy-markers.ts';
-import { type Decisions, includes, type SavedTransaction, type SettledPartition } from './match-decisions.ts';
+import { findBesideAborted, findBesideCommitted } from './legacy-markers.ts';
+import {
+  type Decisions,
+  includes,
+  isSavedWith,
+  type SavedTransaction,
+  type SettledPartition,
+} from './match-decisions.ts';
 import type { Settlement } from './settle-transactions.ts';
 import { type FoundMarker, identifiesDecision } from './transaction-tail.ts';
 
@@ -54,7 +60,7 @@ export function findUnproven(
     const doubt = doubtOf(commit, traces.get(commit.producerId) ?? new Map(), byTopic, decisions);
     return doubt === undefined ? [] : commit.visible.map(({ partition, offset }) => doubtAt(partition, offset, doubt));
   });
-  const ambiguous = findBesideAborted(settlements, decisions);
+  const ambiguous = [...findBesideAborted(settlements, decisions), ...findBesideCommitted(settlements, decisions)];
   return [...unproven, ...ambiguous.map(({ partition, offset }) => doubtAt(partition, offset, 'marker-ambiguous'))];
 }
 
@@ -154,11 +160,6 @@ function findCompleted({ partition, markers }: Settlement<SettledPartition>, { o
       visible: [{ partition, offset: open.firstOffset }],
     };
   });
-}
-
-/** One pass of one broker has saved both, so the decision came before the end of the partition. */
-function isSavedWith({ savedMs, updatedMs }: SavedTransaction, partition: SettledPartition): boolean {
-  return savedMs === partition.savedMs && updatedMs <= savedMs;
 }
 
 /** Whether a decision that is not in the coordinator's log comes after its saved end, rather than from a gap in it. */
