@@ -101,6 +101,15 @@ async function check(seed: number, isUpgraded: readonly boolean[], removes: bool
   return { faults, warnings, lacksMarker: unmarked.some(({ decidedMs }) => decidedMs <= transactionsMs) };
 }
 
+async function faultsOfSeeds(run: (seed: number) => ReturnType<typeof check>): Promise<string[]> {
+  const found: string[] = [];
+  for (const seed of seeds) {
+    const { faults } = await run(seed);
+    found.push(...faults.map((fault) => `TEST_SEED=${seed}: ${fault}`));
+  }
+  return found;
+}
+
 const versions = [
   { markers: 'this version', isUpgraded: [true, true, true] },
   { markers: 'earlier versions', isUpgraded: [false, false, false] },
@@ -110,31 +119,16 @@ const versions = [
 it.each(versions)(
   'restores a transaction whole or not at all, or names it, with markers of $markers',
   async ({ isUpgraded }) => {
-    const found: string[] = [];
-    for (const seed of seeds) {
-      const { faults } = await check(seed, isUpgraded, true);
-      found.push(...faults.map((fault) => `TEST_SEED=${seed}: ${fault}`));
-    }
-    expect(found).toEqual([]);
+    expect(await faultsOfSeeds((seed) => check(seed, isUpgraded, true))).toEqual([]);
   },
 );
 
 it.each(versions)("does so when the coordinator's clock changes, with markers of $markers", async ({ isUpgraded }) => {
-  const found: string[] = [];
-  for (const seed of seeds) {
-    const { faults } = await check(seed, isUpgraded, seed % 2 === 0, 1 + (seed % 3));
-    found.push(...faults.map((fault) => `TEST_SEED=${seed}: ${fault}`));
-  }
-  expect(found).toEqual([]);
+  expect(await faultsOfSeeds((seed) => check(seed, isUpgraded, seed % 2 === 0, 1 + (seed % 3)))).toEqual([]);
 });
 
 it.each(versions)('does so when that clock goes back for a while, with markers of $markers', async ({ isUpgraded }) => {
-  const found: string[] = [];
-  for (const seed of seeds) {
-    const { faults } = await check(seed, isUpgraded, seed % 2 === 0, 'back');
-    found.push(...faults.map((fault) => `TEST_SEED=${seed}: ${fault}`));
-  }
-  expect(found).toEqual([]);
+  expect(await faultsOfSeeds((seed) => check(seed, isUpgraded, seed % 2 === 0, 'back'))).toEqual([]);
 });
 
 it('names the last offset of more transactions in doubt than a warning lists', async () => {

@@ -114,6 +114,15 @@ describe('a transaction whose marker was not saved', () => {
       states: [state('PrepareCommit', 400), state('PrepareCommit', 2900), state('PrepareCommit', -60_000)],
     },
     {
+      what: 'its decision, and the decision of the previous marker was compacted',
+      first: stamped(data(0), commit(0, 500, startMs + 400), data(0)),
+      states: [
+        gap(),
+        state('PrepareCommit', 2900),
+        state('PrepareCommit', -60_000, { partitions: new Map([['t', new Set([1])]]) }),
+      ],
+    },
+    {
       what: 'its compacted decision in version 2',
       first: stamped(data(0), commit(1, 500), data(1)),
       states: [gap(), state('PrepareCommit', -60_000, version2(3))],

@@ -22,16 +22,9 @@ export function findBesideAborted(settlements: readonly Settlement<SettledPartit
     // The decision about an open transaction may be in the unsaved part of the coordinator's log.
     if (!committed && (states.get(producerId)?.savedMs ?? completeMs) < completeMs) withAborts.add(producerId);
   }
-  const recent = settlements.flatMap(({ partition }) => {
-    const { tail, isMirrored } = partition;
-    const markers = isMirrored
-      ? []
-      : tail.markers.filter((one) => withAborts.has(one.producerId) && !tail.isCopied(one));
-    return Array.from(
-      Map.groupBy(markers, ({ producerId }) => producerId),
-      ([producerId, own]) => ({ partition, producerId, own }),
-    );
-  });
+  const recent = settlements.flatMap(({ partition }) =>
+    Array.from(recentMarkers(partition, withAborts), ([producerId, own]) => ({ partition, producerId, own })),
+  );
   const suspects = new Set(recent.filter(({ own }) => own.some(isLegacyCommit)).map(({ producerId }) => producerId));
   return recent.flatMap(({ partition, producerId, own }) =>
     (suspects.has(producerId) ? own : []).flatMap((marker, at) => {
@@ -54,33 +47,47 @@ export function findBesideCommitted(
   decisions: Decisions,
 ): Place[] {
   const { ofOpen, states, begunInTime } = decisions;
-  const commits = Map.groupBy(
-    settlements.flatMap((settlement) => findUnprovenCommits(settlement, decisions)),
-    ({ marker }) => marker.producerId,
-  );
-  return settlements.flatMap(({ partition, markers }) =>
+  const undecided = settlements.flatMap(({ partition, markers }) =>
     (partition.isMirrored ? [] : markers).flatMap(({ producerId, committed }) => {
       const [open, last] = [partition.tail.open.get(producerId), states.get(producerId)];
       if (committed || open === undefined || ofOpen.has(open)) return [];
       if (begunInTime.has(producerId) || (last?.state === 'Ongoing' && isSavedWith(last, partition))) return [];
-      const mayBeSame = commits
-        .get(producerId)
-        ?.some((other) => other.partition !== partition && other.marker.producerEpoch === open.producerEpoch);
-      return mayBeSame ? { partition, offset: open.firstOffset } : [];
+      return { partition, open };
     }),
   );
+  const producerIds = new Set(undecided.map(({ open }) => open.producerId));
+  const commits = Map.groupBy(
+    settlements.flatMap((settlement) => findUnprovenCommits(settlement, producerIds, decisions)),
+    ({ marker }) => marker.producerId,
+  );
+  return undecided.flatMap(({ partition, open }) => {
+    const mayBeSame = commits
+      .get(open.producerId)
+      ?.some((other) => other.partition !== partition && other.marker.producerEpoch === open.producerEpoch);
+    return mayBeSame ? { partition, offset: open.firstOffset } : [];
+  });
 }
 
 /** The kept commit markers of earlier versions that the other partitions of their transactions may lack. */
-function findUnprovenCommits({ partition, aborted }: Settlement<SettledPartition>, decisions: Decisions) {
-  const { tail, isMirrored } = partition;
+function findUnprovenCommits(
+  { partition, aborted }: Settlement<SettledPartition>,
+  producerIds: ReadonlySet<number>,
+  decisions: Decisions,
+) {
   const dropped = new Set(aborted);
-  const markers = isMirrored ? [] : tail.markers.filter((one) => !tail.isCopied(one));
-  return [...Map.groupBy(markers, ({ producerId }) => producerId).values()].flatMap((own) =>
+  return [...recentMarkers(partition, producerIds).values()].flatMap((own) =>
     own
       .filter((marker, at) => isLegacyCommit(marker) && !dropped.has(marker) && !provesPrevious(own[at + 1], decisions))
       .map((marker) => ({ partition, marker })),
   );
+}
+
+/** By producer, the markers that this cluster has written at the end of a partition. A mirror's belong to its source. */
+function recentMarkers({ tail, isMirrored }: SettledPartition, producerIds: ReadonlySet<number>) {
+  const markers = isMirrored
+    ? []
+    : tail.markers.filter((one) => producerIds.has(one.producerId) && !tail.isCopied(one));
+  return Map.groupBy(markers, ({ producerId }) => producerId);
 }
 
 function isLegacyCommit(marker: FoundMarker): boolean {
