@@ -75,7 +75,7 @@ export class Machines {
   }
 
   async #start(member: Member, day: number): Promise<void> {
-    if (day > 0) this.#stoppedOrStartedMs.push(this.#year.nowMs);
+    this.#stoppedOrStartedMs.push(this.#year.nowMs);
     member.boot();
     this.#setClocks(member, day);
     await this.#store.start(member.id);
