@@ -13,10 +13,12 @@ it('every kind of call meets its bounds, with each fault of the controller and o
   expect(neverHappened(await expectPassingIncidents('sick', seedCount(2 * lastingFaultKinds.length)))).toEqual([]);
 });
 
-it.each([3, 5])(
-  'faults overlap, repeat and move on %i brokers, within the bounds and with a true status',
-  async (brokers) => {
-    const tally = await expectPassingIncidents('overlap', seedCount(2 * overlapKinds.length), { brokers });
+// Two rounds have every scenario with both victims. Each is a test, since one takes minutes on five brokers.
+it.each([3, 5].flatMap((brokers) => [1, 2].map((round) => ({ brokers, round }))))(
+  'faults overlap, repeat and move on $brokers brokers, within the bounds and with a true status (round $round)',
+  async ({ brokers, round }) => {
+    const seeds = seedCount(overlapKinds.length);
+    const tally = await expectPassingIncidents('overlap', seeds, { brokers }, firstSeed + (round - 1) * seeds);
     expect(neverHappened(tally)).toEqual([]);
   },
 );

@@ -75,10 +75,12 @@ export async function expectPassingIncidents(
   subject: 'sick' | 'overlap' | 'healthy',
   seeds: number,
   choice?: SickChoice,
+  from = firstSeed,
 ): Promise<ProductTally> {
   const tally = await runProductSwarm({
     ...optionsOf(seeds, () => []),
     subject,
+    from,
     seeds,
     choice,
     stopAtFirst: false,
