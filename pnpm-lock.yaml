@@ -258,8 +258,8 @@ importers:
         specifier: workspace:^
         version: link:../../packages/raft-node
       fastify:
-        specifier: ^5.12.10
-        version: 5.12.10
+        specifier: ^5.12.13
+        version: 5.12.13
     devDependencies:
       '@streambus-testing/processes':
         specifier: workspace:*
@@ -282,7 +282,7 @@ importers:
     dependencies:
       '@hono/node-server':
         specifier: ^2.2.0
-        version: 2.2.0(hono@5.0.9)
+        version: 2.2.0(hono@5.0.10)
       '@streambus/metadata':
         specifier: ^0.5.0
         version: link:../../../packages/metadata
@@ -296,8 +296,8 @@ importers:
         specifier: ^0.5.0
         version: link:../../../packages/server
       hono:
-        specifier: ^5.0.9
-        version: 5.0.9
+        specifier: ^5.0.10
+        version: 5.0.10
       prom-client:
         specifier: ^15.1.3
         version: 15.1.3
@@ -843,8 +843,8 @@ importers:
         specifier: ^0.0.0
         version: link:../../kernel/settings
       hono:
-        specifier: ^5.0.9
-        version: 5.0.9
+        specifier: ^5.0.10
+        version: 5.0.10
     devDependencies:
       '@streambus-testing/broker':
         specifier: workspace:^
@@ -893,7 +893,7 @@ importers:
     dependencies:
       '@hono/node-server':
         specifier: ^2.2.0
-        version: 2.2.0(hono@5.0.9)
+        version: 2.2.0(hono@5.0.10)
       '@streambus/broker-api':
         specifier: ^0.0.0
         version: link:../../kernel/broker-api
@@ -931,11 +931,11 @@ importers:
         specifier: ^10.0.1
         version: 10.0.1
       hono:
-        specifier: ^5.0.9
-        version: 5.0.9
+        specifier: ^5.0.10
+        version: 5.0.10
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
     devDependencies:
       '@streambus-testing/broker':
         specifier: workspace:^
@@ -945,13 +945,13 @@ importers:
     dependencies:
       '@preact/signals':
         specifier: ^2.12.0
-        version: 2.12.0(preact@11.3.0)
+        version: 2.12.0(preact@11.3.1)
       '@streambus/console':
         specifier: ^0.0.0
         version: link:../console
       preact:
-        specifier: ^11.3.0
-        version: 11.3.0
+        specifier: ^11.3.1
+        version: 11.3.1
       uplot:
         specifier: ^1.6.32
         version: 1.6.32
@@ -1033,7 +1033,7 @@ importers:
     dependencies:
       '@hono/node-server':
         specifier: ^2.2.0
-        version: 2.2.0(hono@5.0.9)
+        version: 2.2.0(hono@5.0.10)
       '@streambus/admin-listener':
         specifier: ^0.0.0
         version: link:../../kernel/admin-listener
@@ -1056,8 +1056,8 @@ importers:
         specifier: ^0.5.0
         version: link:../../../packages/transport
       hono:
-        specifier: ^5.0.9
-        version: 5.0.9
+        specifier: ^5.0.10
+        version: 5.0.10
 
   internal/tools/test-kit:
     dependencies:
@@ -1089,8 +1089,8 @@ importers:
         specifier: ^0.0.0
         version: link:../supervisor
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
     devDependencies:
       '@platformatic/kafka':
         specifier: ^2.20.0
@@ -1127,8 +1127,8 @@ importers:
         specifier: ^0.31.3
         version: 0.31.3(rolldown@1.6.0)(typescript@7.1.2)
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
 
   packages/codec:
     dependencies:
@@ -1158,8 +1158,8 @@ importers:
         specifier: ^2.14.0
         version: 2.14.0
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
     devDependencies:
       '@streambus/runtime':
         specifier: workspace:^
@@ -1206,8 +1206,8 @@ importers:
   packages/log:
     dependencies:
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
     devDependencies:
       '@streambus/runtime':
         specifier: workspace:^
@@ -1216,8 +1216,8 @@ importers:
   packages/metadata:
     dependencies:
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
     devDependencies:
       '@streambus/runtime':
         specifier: workspace:^
@@ -1226,8 +1226,8 @@ importers:
   packages/object-store:
     dependencies:
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
     devDependencies:
       '@streambus-testing/certificates':
         specifier: workspace:*
@@ -1240,14 +1240,14 @@ importers:
         version: link:../runtime
     optionalDependencies:
       '@aws-sdk/credential-provider-http':
-        specifier: ^3.973.6
-        version: 3.973.6
+        specifier: ^3.973.8
+        version: 3.973.8
       '@aws-sdk/credential-provider-ini':
-        specifier: ^3.974.7
-        version: 3.974.7
+        specifier: ^3.974.9
+        version: 3.974.9
       '@aws-sdk/credential-provider-web-identity':
-        specifier: ^3.973.6
-        version: 3.973.6
+        specifier: ^3.973.8
+        version: 3.973.8
       '@smithy/core':
         specifier: ^3.45.0
         version: 3.45.0
@@ -1285,8 +1285,8 @@ importers:
         specifier: ^8.23.1
         version: 8.23.1
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
 
   packages/raft:
     devDependencies:
@@ -1306,8 +1306,8 @@ importers:
         specifier: ^0.5.0
         version: link:../transport
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
     devDependencies:
       '@streambus-testing/certificates':
         specifier: workspace:*
@@ -1334,8 +1334,8 @@ importers:
         specifier: ^0.5.0
         version: link:../log
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
     devDependencies:
       '@streambus/runtime':
         specifier: workspace:^
@@ -1363,8 +1363,8 @@ importers:
         specifier: ^2.14.0
         version: 2.14.0
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
     devDependencies:
       '@streambus/runtime':
         specifier: workspace:^
@@ -1394,8 +1394,8 @@ importers:
         specifier: ^0.5.0
         version: link:../security
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
     devDependencies:
       '@streambus/runtime':
         specifier: workspace:^
@@ -1404,8 +1404,8 @@ importers:
   packages/transport:
     dependencies:
       zod:
-        specifier: ^4.7.3
-        version: 4.7.3
+        specifier: ^4.7.4
+        version: 4.7.4
     devDependencies:
       '@streambus-testing/certificates':
         specifier: workspace:*
@@ -1465,8 +1465,8 @@ importers:
         specifier: 26.15.1
         version: 26.15.1
       pnpm:
-        specifier: 12.31.0
-        version: 12.31.0
+        specifier: 12.32.0
+        version: 12.32.0
       publint:
         specifier: 0.3.25
         version: 0.3.25
@@ -1671,7 +1671,7 @@ importers:
         version: 1.6.0(typescript@7.1.2)
       zod:
         specifier: ^4.6.7
-        version: 4.7.3
+        version: 4.7.4
       zod3:
         specifier: npm:zod@^3.25.76
         version: zod@3.25.76
@@ -2213,56 +2213,56 @@ packages:
   '@asamuzakjp/css-color@3.2.0':
     resolution: {integrity: sha512-K1A6z8tS3XsmCMM86xoWdn7Fkdn9m6RSVtocUrJYIwZnFVkng/PvkEoWtOWmP+Scc6saYWHWZYbndEEXxl24jw==}
 
-  '@aws-sdk/core@3.982.6':
-    resolution: {integrity: sha512-GI6ygkD4EmBV9tYnzYBP7pa2wFqH1DoxMCIsiLEPhxAxpNN+nMx72Do5cxtPEoMC4V2Rze9C7eDMsUc3aI8sPA==}
+  '@aws-sdk/core@3.982.8':
+    resolution: {integrity: sha512-r9TredB/ayKH1NMW50BhENT1xq+YBi3AzqUVlC6cft44UBF/QQJZkN+LiZOlPmDquOXjNNauvc/5g1xOYChomA==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-env@3.972.96':
-    resolution: {integrity: sha512-k0nk0Wzy1sNlzWHsTxHo8cppi6jisNKe3YzsrVkVfmKNUihZ3Bqd8//6jWQIB4l77r7J1nxvgdXEXlOQK6qDog==}
+  '@aws-sdk/credential-provider-env@3.972.98':
+    resolution: {integrity: sha512-844bcoe3HsJtsebusgb4qrI4q9PqKWHJ9+r60dp3bpU+qz2ZxFD4dCsHoyrswjLiAtwQsuZ6Nh/AATWEd9aROA==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-http@3.973.6':
-    resolution: {integrity: sha512-o1Wgt8rLxKW8yJ2pzp9H0NUX62xQhNnb5Yr/s/ZHRSukQ8IPVTnxH1tjPMVdOEpjgkr6TvCmBHvm7rT89HpSAA==}
+  '@aws-sdk/credential-provider-http@3.973.8':
+    resolution: {integrity: sha512-YDuStTt2Iw84n4Jua6VNaZ/PZb95GDysooOFt3eSXvsDKLe4RST3Js7Y9tMDu5gimDh36/8zrBq56s0bnc9DHQ==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-ini@3.974.7':
-    resolution: {integrity: sha512-lN5IyJ1EIsbPLievIS6vmfX9M8/hR1GPTYP7BLcehD1Qu72bUV1qk/0iRoJvX8JhsvgzYhfx9p9PubO7O0F+sg==}
+  '@aws-sdk/credential-provider-ini@3.974.9':
+    resolution: {integrity: sha512-vIkDlKgRAR7isxxZlvYszjxxluK8Z6WxllU3ZRZJd8Ed/SlPqw/7sFH/GIBIOQ43RT6ZSZoWB/gxyhQeWsWFlw==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-login@3.973.6':
-    resolution: {integrity: sha512-L4AXQP05IgkCGI4RU1PUNgGDMVOgJaogKiZf3EkTIj/7nTUUKPOh62IYLjY8eGfotUWtCV/hZx/dq/QjBflObA==}
+  '@aws-sdk/credential-provider-login@3.973.8':
+    resolution: {integrity: sha512-Pc341KueHpTNysqCKb2FWmj9J4PeZ/CyalyS8xQroXab1mMj1L/BKRGswj5dTW3BGsvtfrqrcwICo3Jm32LSzg==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-process@3.972.96':
-    resolution: {integrity: sha512-vggF57SpSW/zUXuEr1OniRZ3JpaWoTsV1KdibuQpqKJTiTR2WtiA7oHoZv/O0eeUvItNPfkWo/IZIdOXaTBUZQ==}
+  '@aws-sdk/credential-provider-process@3.972.98':
+    resolution: {integrity: sha512-nvXhTDsQ7N5iKEyt4ASPlEmPNO1NN/Sc+O3x7MsL4sODgSjAdYBBP6Di8l4uCIdroq4NOAnuqYx1Ars48euLOw==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-sso@3.974.6':
-    resolution: {integrity: sha512-GajroLmQuJJn94bC4a/FB3NUFiF6xwf7MtOKSKXJS2BrFNq6bPgjl2bpN+oJ9Mkv1TLkiMKiiEWerHzOs8bA7g==}
+  '@aws-sdk/credential-provider-sso@3.974.8':
+    resolution: {integrity: sha512-EHSa8FcsCdNuLg9eDMZz+4BR3YzyQyw1eJX5uoTvS+gtzn7hkgbUASnZX9NNft0xhE2MuCvwn/80uZRBE7v+nw==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/credential-provider-web-identity@3.973.6':
-    resolution: {integrity: sha512-Qr7enk6QNBns++4BlkcOrvpoVAAMTwHU1Uly3+Oqwv6JAM9cZUOx9nISHjree0GW+1iTugKseQ21x1D2/MHiUw==}
+  '@aws-sdk/credential-provider-web-identity@3.973.8':
+    resolution: {integrity: sha512-CpSVK4B9Zg8OSf25cjRB63IXNQFgcyTPXqXC77UhiZGPIcPdO0uNGy5eyXJuKzaO7MqfDn1xkL0Ta3dCaGvR2w==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/nested-clients@3.998.14':
-    resolution: {integrity: sha512-sTZh38925q8Xzv0wvq6/JGyWMb3yrPFOirQgNcSePVPEnBz8FSrZ1zHoYR7Jp8k96qGidLmwleW7m503YKZhgA==}
+  '@aws-sdk/nested-clients@3.998.16':
+    resolution: {integrity: sha512-SibWL+yA3WOJJykng13fkJayhaWDixJJvjb4hcUxGrPBYhUztUnqWpDC5Cy5KAO3h6hqcgnWlaJ6P5w4fdbRsg==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/signature-v4-multi-region@3.996.57':
-    resolution: {integrity: sha512-JJyu8YQP6IJjsVpSrcIA42/xqeGMPVxeG+nYH/xtj8lnB4ept8BQN41C95thYQ6kwNT/4SJ1GQWTAZq2Dl4G6A==}
+  '@aws-sdk/signature-v4-multi-region@3.996.59':
+    resolution: {integrity: sha512-rarZOLjcbnrt8TzL5mD9NTBsC7Ue612MVbARFD/Gm/LiUZTBRhQcznwRlI2tAa6v3C2SfzSYhj0tnSj5eS9CmQ==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/token-providers@3.1203.0':
-    resolution: {integrity: sha512-svE8/yWahKmt331OrQxXTmXZ8oqpkMyVZtadnIzgpn6ij+/TWWnM309HO7jsY9mo7061DQ9AhxeuwtXeTgrpzg==}
+  '@aws-sdk/token-providers@3.1205.0':
+    resolution: {integrity: sha512-LtDxNZSqrRKYzD5DxMdW+egJIiNMtKm86HPEWQeb2c/V3/edM/uggmkl+6+MzCbKAWx1fMW4wOpTCRr0ZdimjQ==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/types@3.975.4':
-    resolution: {integrity: sha512-W4Zw3naj539QBD9iF8rg641VWvtOvAuJENnQniLHpkEg6mqhGAuXca2CmNxpJeKT+tXzroVTkdApUSbfugNgIg==}
+  '@aws-sdk/types@3.975.5':
+    resolution: {integrity: sha512-JdQMHItDRYGD3ZXnc2JnXpva/BMmhfIcE77fAudE9tMd3uLzu7XsdTrIVmt7IqPfZbOH72AUP2OpjJgL6LL+1Q==}
     engines: {node: '>=20.0.0'}
 
-  '@aws-sdk/xml-builder@3.972.48':
-    resolution: {integrity: sha512-j/oHitL4WDWy+xCM9t8/UDdG08Sw/yL1HfUWn/wHoI4Uu9TqSu6lAdFuPB89hfm3JL1zx1pdhvdcuOppiuilow==}
+  '@aws-sdk/xml-builder@3.972.49':
+    resolution: {integrity: sha512-St73tR4tKlRK3VgYWdVrgjb4caraqH84ae8P9kagkSpTZ+L2jun1JNfDmH0cisZRGrQlfDIVn19UwxXLG57ing==}
     engines: {node: '>=20.0.0'}
 
   '@aws/lambda-invoke-store@0.3.0':
@@ -3754,91 +3754,91 @@ packages:
     resolution: {integrity: sha512-pOr5+q1fLYKwFN3LAJuGZEnfXDcQ73zqgDHMtGy+K+uIoUqyY+6MeDCWFwfu+4EFuq76I5EPFofoNAI+Bmmq4A==}
     engines: {node: '>=22.13'}
 
-  '@pnpm/exe.android-arm64@12.31.0':
-    resolution: {integrity: sha512-myc3sYU2sGtWKwjdAGNvrC0WnKivnc7DQATat9uV09EhvHV42u5hzbD6E261g51cTYsLBLlWPi0c6Tk9iRmjfw==}
+  '@pnpm/exe.android-arm64@12.32.0':
+    resolution: {integrity: sha512-D6hEqZRLZMqp+HoU8eDz/7RMf4z6eXpuj7Im36wu0khzyWk7StjxEyTWDONZTDjFmj7lMcHlsPEhsAmE9gYxwQ==}
     cpu: [arm64]
     os: [android]
 
-  '@pnpm/exe.android-x64@12.31.0':
-    resolution: {integrity: sha512-wa9e51sHh04Ug2HlLRJLVIPHeVoq0NyLQuti7/9PZGTrVlxZSfMh/z1+x1QXUWuxV44bgPnyvmYL3PL7T+QYpw==}
+  '@pnpm/exe.android-x64@12.32.0':
+    resolution: {integrity: sha512-YM6eaujfTnr0mGrBr8CtH2A9tDmzCmn2WH7nBZARdD2UJRvzuh45MvgmCfcwJYTJpXQx7HmIFNLOYLC0hKLUww==}
     cpu: [x64]
     os: [android]
 
-  '@pnpm/exe.darwin-arm64@12.31.0':
-    resolution: {integrity: sha512-3lh5EZ3/x7mqcmhMcPeQNesUEP7cshw/xi2hiC7Agsv0MtFXaDuEYXSBafADmVjh04zKNQSbDoM3sLvnujHSiw==}
+  '@pnpm/exe.darwin-arm64@12.32.0':
+    resolution: {integrity: sha512-TTWDhyK0ZBGpTPcRh4cvJSAmm2aW8/+F2ACcPdr7bmdg375BRqKn/hjNQqnHVHjZ4r6luIQ9X1h6lOYsh+vicA==}
     cpu: [arm64]
     os: [darwin]
 
-  '@pnpm/exe.darwin-x64@12.31.0':
-    resolution: {integrity: sha512-n42JtIdYRR2a+hjSscRH18q0igZPhr5mX8DOyRpRBX48pRwgRftlarqQwZZQ4etadE17+NHJX3rlS77940fWCQ==}
+  '@pnpm/exe.darwin-x64@12.32.0':
+    resolution: {integrity: sha512-2P/myy9mGGMzfnYQI5CS30jJV31zFEFwd7Pr9qysX79UqNLRQ4hi49DVPSnULc71mxGao5M2eF/pzNj0zs0Ysg==}
     cpu: [x64]
     os: [darwin]
 
-  '@pnpm/exe.freebsd-x64@12.31.0':
-    resolution: {integrity: sha512-7j5KJQBz5rlB4lmHP4IKdd598kUDSzyETEW7pUHMcqHTO5Ofwt461b4S8D0H4p2BNqL9k8PyYGJffl7elb+hZQ==}
+  '@pnpm/exe.freebsd-x64@12.32.0':
+    resolution: {integrity: sha512-EFtoEZgmJq9B7fyVyT5KtFmSsCtHUbc+vI/sOM+Vb/2Jg9/GIq315qTPhB8mGamSpSDrHEhBhphnEFcF6pHSkA==}
     cpu: [x64]
     os: [freebsd]
 
-  '@pnpm/exe.linux-arm64-musl@12.31.0':
-    resolution: {integrity: sha512-LNjpKM5x3Nu2LqIHfn1QBD6CssAPcpUeOlnwPW8+hTEl9SXm+X0GIm749YiI4e8ZEKCvUgnkJCtNjA3CRCMAlg==}
+  '@pnpm/exe.linux-arm64-musl@12.32.0':
+    resolution: {integrity: sha512-Z5tn3FXb2Q1/FjPBLgaaSVWBkvr26ylNja4rhhzCKrJqwUUqcuNTl/8nj9qXWDNGyd2PfMjglWVToxuw2TDb0Q==}
     cpu: [arm64]
     os: [linux]
     libc: [musl]
 
-  '@pnpm/exe.linux-arm64@12.31.0':
-    resolution: {integrity: sha512-zsHXvsTqMDcydOY6DGD4JeNqWJD74IGPk+UodofXCAqBQza1BKnatmJJgoryqP6Mspnc4+cIdGXSlykB4mwbHg==}
+  '@pnpm/exe.linux-arm64@12.32.0':
+    resolution: {integrity: sha512-IpJWj8XFGRYnH509APQ/Gx8f1LakJ9O62PpV2qUwNIPy+8+oNE7Ox+7Xn1flNdX9XcTS0ru7FbgI0P3NTMAEvA==}
     cpu: [arm64]
     os: [linux]
     libc: [glibc]
 
-  '@pnpm/exe.linux-loong64@12.31.0':
-    resolution: {integrity: sha512-3t6Kf8E0i2BGAfuZrlDhW+ss66MhtCMvS0wN8F50FD/Mj6v/TjoVVnC0NW2XOYvjDDPIGnAcE18nYeHQQqo80w==}
+  '@pnpm/exe.linux-loong64@12.32.0':
+    resolution: {integrity: sha512-b4mhD4NA9UmC3qHnzd6MJ3PdV7eXbr6DdLP4p+636qHbrvvmdbxy+MPom4rjt6k+6BK4AuK7d2SpN5GyFsgnoA==}
     cpu: [loong64]
     os: [linux]
     libc: [glibc]
 
-  '@pnpm/exe.linux-ppc64@12.31.0':
-    resolution: {integrity: sha512-vThFJ1mSUaT0XpBKDk4/TPLU2pKI0KBH1psQx755ulvv5kQKBrzHbibSEV9+2FBIsAse/ZUELb5/Hf7sfvdNLQ==}
+  '@pnpm/exe.linux-ppc64@12.32.0':
+    resolution: {integrity: sha512-6B33m+MEbjYBC7D+T2hc00A36AIqAPnyOKfy2j8Fs0BbA8RgImMndTbbmsV8Ftgy5uBBNrQe9xT/OWX/p/CUlg==}
     cpu: [ppc64]
     os: [linux]
     libc: [glibc]
 
-  '@pnpm/exe.linux-riscv64@12.31.0':
-    resolution: {integrity: sha512-hbwxUdpoAvwvS4hGAXgKeaTZobHvE5UpuaMkuEN58x7hwAN/WgG0vm5kATtvfm0YCP+0lS0xn0u9QHrsyCFYzQ==}
+  '@pnpm/exe.linux-riscv64@12.32.0':
+    resolution: {integrity: sha512-+Ojs86rbVhkC2pnQsw1VmSfjvaW+cPdpbDEXammFCFm+uHRJKaSlHTNQAolAyXIEPbD0xeDLjtR5BI7nSD7FCw==}
     cpu: [riscv64]
     os: [linux]
     libc: [glibc]
 
-  '@pnpm/exe.linux-s390x@12.31.0':
-    resolution: {integrity: sha512-El49fqB5a4pHQXIf4eX+OzWb7+3ehVbiWBAkLp2eZVr3NDPbacR+2L8sC01nk+iljtypSTzOQcIxapMZuzV2Aw==}
+  '@pnpm/exe.linux-s390x@12.32.0':
+    resolution: {integrity: sha512-6PEUCoeJyANQ2zeDNVheytaABqlJiQeNEtKshRu9/YQy9NnSM3OQdgUik+fsWfmI1XZbcBSAhTZX9hPFGNVlTQ==}
     cpu: [s390x]
     os: [linux]
     libc: [glibc]
 
-  '@pnpm/exe.linux-x64-musl@12.31.0':
-    resolution: {integrity: sha512-50WiKd0HLE2qx21OzK+l1WBGOxJJlyE7d/Cg++UH6WLxIxptK7RNbHbF7pgz0qXtOtZP5pUKLf/W1CpK3iRlMg==}
+  '@pnpm/exe.linux-x64-musl@12.32.0':
+    resolution: {integrity: sha512-3EqqWYrkAdUZdahKaZ9Crs2saZw/3mvCJqlj2Giv1128FBt23mMTZGJxIIDl84zlTbSrbMZVUeum0lXMM7AA2Q==}
     cpu: [x64]
     os: [linux]
     libc: [musl]
 
-  '@pnpm/exe.linux-x64@12.31.0':
-    resolution: {integrity: sha512-FbXjzFxWxRxmNgeD6M6/YIHQuA+z3/hyvlPqCvrfe8aN0vekv+QUp7FrutIwqd2iqhOSuZWQHCTulRdCV/Qz6g==}
+  '@pnpm/exe.linux-x64@12.32.0':
+    resolution: {integrity: sha512-vizTZQbkZUrV1dpgCJf3driaohfK2bNaIq6NR1Vu7iv3rnXbWzev44dprTCowFMUW9nICB7q8sbYtoxToFwvjA==}
     cpu: [x64]
     os: [linux]
     libc: [glibc]
 
-  '@pnpm/exe.netbsd-x64@12.31.0':
-    resolution: {integrity: sha512-9ZUyCb9MhLbHXiug3cxupBccda4n8OBFzOEfEe50tC2DUmS6lrfpeznHsi0k5DrNMpW9zuQs46/dGoRnUdl1oQ==}
+  '@pnpm/exe.netbsd-x64@12.32.0':
+    resolution: {integrity: sha512-a3YqxyGFXE5UiYFgqVB2D11kY3gpwmicEieVij7MYhRTgyohJOUPgNHJzHaUnjH4SYnjnoOZyW+xqkUEBoFj9g==}
     cpu: [x64]
     os: [netbsd]
 
-  '@pnpm/exe.win32-arm64@12.31.0':
-    resolution: {integrity: sha512-wb17+z33doGg4urel6mlxqF+DeA7nuD05fgtRrXt+zDZeXDkyReEh5t16S4SiKt9bPcixhRO2CcxXkSlvpSkHA==}
+  '@pnpm/exe.win32-arm64@12.32.0':
+    resolution: {integrity: sha512-f7J4yFLxsPc5L/GNDkR4waaeimr9qDqLWTXP2+sxMk2jKUXjIaJGLcBj8FeheV2Xu/qCd/8x275vt3yU32XWTg==}
     cpu: [arm64]
     os: [win32]
 
-  '@pnpm/exe.win32-x64@12.31.0':
-    resolution: {integrity: sha512-Nhj88NukbtfxL4tkH7S050ALVyNWASRIUnWaWccd4QRcDEansWbirYajrm/FeZt+VLz4gmi9lUGNi78wl0vT6Q==}
+  '@pnpm/exe.win32-x64@12.32.0':
+    resolution: {integrity: sha512-9lM4uQ5AJ60XOkPXIl5NZSG5EDpbZ8BokrMoivSNo8hla57265sJmBIR9L8Wc18WOi5RV6Rwg/ExnF+zFErrQw==}
     cpu: [x64]
     os: [win32]
 
@@ -4930,8 +4930,8 @@ packages:
   fast-wrap-ansi@0.2.4:
     resolution: {integrity: sha512-JOeD2reFcbgF7Qz7OXH6wZ+BQUGGJYvMBjYl6wGJHhAe2sLahOawXXMYdoV37pGZnjp/RY5d5XFijOgO20CWMw==}
 
-  fastify@5.12.10:
-    resolution: {integrity: sha512-ieKIElsU4FcDj/7IQ9y3WivB9MKY7z5c7g3MkKysqb+kW2aG5cQ9SPTY8DD7sM8uqWq1/PidFT/6GczhUZaaMg==}
+  fastify@5.12.13:
+    resolution: {integrity: sha512-gt/qzS5LOray8QPB0H5ijyJaQCTHonIZVhY+e3Z7f9qjpPNWOVDeBf/ZzZ7uaTrDDUtrqYJrYvCUD8wCveOZ2w==}
 
   fastq@1.20.5:
     resolution: {integrity: sha512-+dv5giXJKX0KDuv811PTv40wzmuwvan6gane0VJdtiThfHRFUzPIKp+Q9e1kT/oanUDCgj7ppIp8X2E2JWt8KQ==}
@@ -5053,8 +5053,8 @@ packages:
   highlight.js@10.7.3:
     resolution: {integrity: sha512-tzcUFauisWKNHaRkN4Wjl/ZA07gENAjFl3J/c480dprkGTg5EQstgaNFqBfUqCq54kZRIEcreTsAgF/m2quD7A==}
 
-  hono@5.0.9:
-    resolution: {integrity: sha512-J7sonTp50wpQTaiq7zAhKtBbkGMEdZ6/krYQVXItTSCd/DOg9sV9XbLakgJU7PBYatNLeiRpmtrKUzHs0PUejg==}
+  hono@5.0.10:
+    resolution: {integrity: sha512-OH31GpzzgCwmOhDeKvGfl32/CSjhB9KfvDuBvw3uruuLIWWwPjlTCiiflUaKzp2ejLBwGfv5uyRE/ZtJSMVfRw==}
     engines: {node: '>=22.12.0'}
 
   html-encoding-sniffer@4.0.0:
@@ -6002,8 +6002,8 @@ packages:
     engines: {node: '>=20'}
     hasBin: true
 
-  pnpm@12.31.0:
-    resolution: {integrity: sha512-kM3+6MZe+YIIFSUmk7DKFNFrsVKD+1cp2Cs33DPEb2mg3CU5wMyop/c3paHiCjUdYwYRzggJUE+CTap+NvS50A==}
+  pnpm@12.32.0:
+    resolution: {integrity: sha512-YaWcplsKcwGl1zElD3L54tXY9Hs4TOO74A3NsBIvNq4eYizVrglIxs5+N5Hg/RXBiWF4h6+LraJ2kcWYQhjLcA==}
     engines: {node: '>=18'}
     hasBin: true
 
@@ -6027,8 +6027,8 @@ packages:
     resolution: {integrity: sha512-9ZhXKM/rw350N1ovuWHbGxnGh/SNJ4cnxHiM0rxE4VN41wsg8P8zWn9hv/buK00RP4WvlOyr/RBDiptyxVbkZQ==}
     engines: {node: '>=0.10.0'}
 
-  preact@11.3.0:
-    resolution: {integrity: sha512-wVrk8JgYg6prRFvdGssPI+ZDFNKc5sAlihtovQ/9ZiLYgqctQMGCzlXuPUeYuAO7WwjTPLhvsrD+xMrHZqdKfg==}
+  preact@11.3.1:
+    resolution: {integrity: sha512-LYBONQanuHO4xFk76Si0SwcLI4myGBcRo9pO/DVT3j9OBUQw/JfYgR5rLoAIQYF+oREtJtKHFMiGCPQid9mZFg==}
     peerDependencies:
       preact-render-to-string: '>=6.7.0'
     peerDependenciesMeta:
@@ -6715,8 +6715,8 @@ packages:
   zod@3.25.76:
     resolution: {integrity: sha512-gzUt/qt81nXsFGKIFcC3YnfEAx5NkunCfnDlvuBSSFS02bcXu4Lmea0AFIUwbLWxWPx3d9p8S5QoaujKcNQxcQ==}
 
-  zod@4.7.3:
-    resolution: {integrity: sha512-N4x3/CJyZ+SUb0j05mCS8dRe/mL6/w+GfKgDUOInZ1SodEziD5XvzyuvjafW3T1zQsOFm0BFiXnY+DzH99U79g==}
+  zod@4.7.4:
+    resolution: {integrity: sha512-Zg2ELt04O4gl2YtJPEsC5je428+/edPpaegUxHdqZ39kj+NrVK3wQVhm10bcAXkr5fRwSLjLrExl6IiUnJnJyA==}
 
   zwitch@2.0.4:
     resolution: {integrity: sha512-bXE4cR/kVZhKZX/RjPEflHaKVhUVl85noU3v6b8apfQEc1x4A+zBxjZ4lN8LqGd6WZ3dl98pY4o717VFmoPp+A==}
@@ -6805,10 +6805,10 @@ snapshots:
       '@csstools/css-tokenizer': 3.0.4
       lru-cache: 10.4.3
 
-  '@aws-sdk/core@3.982.6':
+  '@aws-sdk/core@3.982.8':
     dependencies:
-      '@aws-sdk/types': 3.975.4
-      '@aws-sdk/xml-builder': 3.972.48
+      '@aws-sdk/types': 3.975.5
+      '@aws-sdk/xml-builder': 3.972.49
       '@aws/lambda-invoke-store': 0.3.0
       '@smithy/core': 3.45.0
       '@smithy/signature-v4': 5.9.0
@@ -6817,19 +6817,19 @@ snapshots:
       tslib: 2.9.1
     optional: true
 
-  '@aws-sdk/credential-provider-env@3.972.96':
+  '@aws-sdk/credential-provider-env@3.972.98':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
     optional: true
 
-  '@aws-sdk/credential-provider-http@3.973.6':
+  '@aws-sdk/credential-provider-http@3.973.8':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/fetch-http-handler': 5.9.0
       '@smithy/node-http-handler': 4.15.0
@@ -6837,68 +6837,68 @@ snapshots:
       tslib: 2.9.1
     optional: true
 
-  '@aws-sdk/credential-provider-ini@3.974.7':
+  '@aws-sdk/credential-provider-ini@3.974.9':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/credential-provider-env': 3.972.96
-      '@aws-sdk/credential-provider-http': 3.973.6
-      '@aws-sdk/credential-provider-login': 3.973.6
-      '@aws-sdk/credential-provider-process': 3.972.96
-      '@aws-sdk/credential-provider-sso': 3.974.6
-      '@aws-sdk/credential-provider-web-identity': 3.973.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/credential-provider-env': 3.972.98
+      '@aws-sdk/credential-provider-http': 3.973.8
+      '@aws-sdk/credential-provider-login': 3.973.8
+      '@aws-sdk/credential-provider-process': 3.972.98
+      '@aws-sdk/credential-provider-sso': 3.974.8
+      '@aws-sdk/credential-provider-web-identity': 3.973.8
+      '@aws-sdk/nested-clients': 3.998.16
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/credential-provider-imds': 4.7.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
     optional: true
 
-  '@aws-sdk/credential-provider-login@3.973.6':
+  '@aws-sdk/credential-provider-login@3.973.8':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/nested-clients': 3.998.16
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
     optional: true
 
-  '@aws-sdk/credential-provider-process@3.972.96':
+  '@aws-sdk/credential-provider-process@3.972.98':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
     optional: true
 
-  '@aws-sdk/credential-provider-sso@3.974.6':
+  '@aws-sdk/credential-provider-sso@3.974.8':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/token-providers': 3.1203.0
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/nested-clients': 3.998.16
+      '@aws-sdk/token-providers': 3.1205.0
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
     optional: true
 
-  '@aws-sdk/credential-provider-web-identity@3.973.6':
+  '@aws-sdk/credential-provider-web-identity@3.973.8':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/nested-clients': 3.998.16
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
     optional: true
 
-  '@aws-sdk/nested-clients@3.998.14':
+  '@aws-sdk/nested-clients@3.998.16':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/signature-v4-multi-region': 3.996.57
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/signature-v4-multi-region': 3.996.59
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/fetch-http-handler': 5.9.0
       '@smithy/node-http-handler': 4.15.0
@@ -6906,32 +6906,32 @@ snapshots:
       tslib: 2.9.1
     optional: true
 
-  '@aws-sdk/signature-v4-multi-region@3.996.57':
+  '@aws-sdk/signature-v4-multi-region@3.996.59':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/types': 3.975.5
       '@smithy/signature-v4': 5.9.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
     optional: true
 
-  '@aws-sdk/token-providers@3.1203.0':
+  '@aws-sdk/token-providers@3.1205.0':
     dependencies:
-      '@aws-sdk/core': 3.982.6
-      '@aws-sdk/nested-clients': 3.998.14
-      '@aws-sdk/types': 3.975.4
+      '@aws-sdk/core': 3.982.8
+      '@aws-sdk/nested-clients': 3.998.16
+      '@aws-sdk/types': 3.975.5
       '@smithy/core': 3.45.0
       '@smithy/types': 4.23.0
       tslib: 2.9.1
     optional: true
 
-  '@aws-sdk/types@3.975.4':
+  '@aws-sdk/types@3.975.5':
     dependencies:
       '@smithy/types': 4.23.0
       tslib: 2.9.1
     optional: true
 
-  '@aws-sdk/xml-builder@3.972.48':
+  '@aws-sdk/xml-builder@3.972.49':
     dependencies:
       '@smithy/types': 4.23.0
       tslib: 2.9.1
@@ -7495,9 +7495,9 @@ snapshots:
     dependencies:
       '@js-sdsl/ordered-map': 4.4.2
 
-  '@hono/node-server@2.2.0(hono@5.0.9)':
+  '@hono/node-server@2.2.0(hono@5.0.10)':
     dependencies:
-      hono: 5.0.9
+      hono: 5.0.10
 
   '@ioredis/commands@2.4.0': {}
 
@@ -8452,60 +8452,60 @@ snapshots:
 
   '@pnpm/deps.graph-sequencer@1100.0.1': {}
 
-  '@pnpm/exe.android-arm64@12.31.0':
+  '@pnpm/exe.android-arm64@12.32.0':
     optional: true
 
-  '@pnpm/exe.android-x64@12.31.0':
+  '@pnpm/exe.android-x64@12.32.0':
     optional: true
 
-  '@pnpm/exe.darwin-arm64@12.31.0':
+  '@pnpm/exe.darwin-arm64@12.32.0':
     optional: true
 
-  '@pnpm/exe.darwin-x64@12.31.0':
+  '@pnpm/exe.darwin-x64@12.32.0':
     optional: true
 
-  '@pnpm/exe.freebsd-x64@12.31.0':
+  '@pnpm/exe.freebsd-x64@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-arm64-musl@12.31.0':
+  '@pnpm/exe.linux-arm64-musl@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-arm64@12.31.0':
+  '@pnpm/exe.linux-arm64@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-loong64@12.31.0':
+  '@pnpm/exe.linux-loong64@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-ppc64@12.31.0':
+  '@pnpm/exe.linux-ppc64@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-riscv64@12.31.0':
+  '@pnpm/exe.linux-riscv64@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-s390x@12.31.0':
+  '@pnpm/exe.linux-s390x@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-x64-musl@12.31.0':
+  '@pnpm/exe.linux-x64-musl@12.32.0':
     optional: true
 
-  '@pnpm/exe.linux-x64@12.31.0':
+  '@pnpm/exe.linux-x64@12.32.0':
     optional: true
 
-  '@pnpm/exe.netbsd-x64@12.31.0':
+  '@pnpm/exe.netbsd-x64@12.32.0':
     optional: true
 
-  '@pnpm/exe.win32-arm64@12.31.0':
+  '@pnpm/exe.win32-arm64@12.32.0':
     optional: true
 
-  '@pnpm/exe.win32-x64@12.31.0':
+  '@pnpm/exe.win32-x64@12.32.0':
     optional: true
 
   '@preact/signals-core@1.15.0': {}
 
-  '@preact/signals@2.12.0(preact@11.3.0)':
+  '@preact/signals@2.12.0(preact@11.3.1)':
     dependencies:
       '@preact/signals-core': 1.15.0
-      preact: 11.3.0
+      preact: 11.3.1
 
   '@publint/pack@0.1.7':
     dependencies:
@@ -9412,7 +9412,7 @@ snapshots:
     dependencies:
       fast-string-width: 3.0.2
 
-  fastify@5.12.10:
+  fastify@5.12.13:
     dependencies:
       '@fastify/ajv-compiler': 4.0.9
       '@fastify/error': 4.3.0
@@ -9470,7 +9470,7 @@ snapshots:
       package-manager-detector: 1.11.0
       parse-standard-args: 0.7.0
       tinyexec: 1.6.0
-      zod: 4.7.3
+      zod: 4.7.4
 
   fs.realpath@1.0.0: {}
 
@@ -9567,7 +9567,7 @@ snapshots:
 
   highlight.js@10.7.3: {}
 
-  hono@5.0.9: {}
+  hono@5.0.10: {}
 
   html-encoding-sniffer@4.0.0:
     dependencies:
@@ -11197,24 +11197,24 @@ snapshots:
 
   playwright-core@1.66.1: {}
 
-  pnpm@12.31.0:
+  pnpm@12.32.0:
     optionalDependencies:
-      '@pnpm/exe.android-arm64': 12.31.0
-      '@pnpm/exe.android-x64': 12.31.0
-      '@pnpm/exe.darwin-arm64': 12.31.0
-      '@pnpm/exe.darwin-x64': 12.31.0
-      '@pnpm/exe.freebsd-x64': 12.31.0
-      '@pnpm/exe.linux-arm64': 12.31.0
-      '@pnpm/exe.linux-arm64-musl': 12.31.0
-      '@pnpm/exe.linux-loong64': 12.31.0
-      '@pnpm/exe.linux-ppc64': 12.31.0
-      '@pnpm/exe.linux-riscv64': 12.31.0
-      '@pnpm/exe.linux-s390x': 12.31.0
-      '@pnpm/exe.linux-x64': 12.31.0
-      '@pnpm/exe.linux-x64-musl': 12.31.0
-      '@pnpm/exe.netbsd-x64': 12.31.0
-      '@pnpm/exe.win32-arm64': 12.31.0
-      '@pnpm/exe.win32-x64': 12.31.0
+      '@pnpm/exe.android-arm64': 12.32.0
+      '@pnpm/exe.android-x64': 12.32.0
+      '@pnpm/exe.darwin-arm64': 12.32.0
+      '@pnpm/exe.darwin-x64': 12.32.0
+      '@pnpm/exe.freebsd-x64': 12.32.0
+      '@pnpm/exe.linux-arm64': 12.32.0
+      '@pnpm/exe.linux-arm64-musl': 12.32.0
+      '@pnpm/exe.linux-loong64': 12.32.0
+      '@pnpm/exe.linux-ppc64': 12.32.0
+      '@pnpm/exe.linux-riscv64': 12.32.0
+      '@pnpm/exe.linux-s390x': 12.32.0
+      '@pnpm/exe.linux-x64': 12.32.0
+      '@pnpm/exe.linux-x64-musl': 12.32.0
+      '@pnpm/exe.netbsd-x64': 12.32.0
+      '@pnpm/exe.win32-arm64': 12.32.0
+      '@pnpm/exe.win32-x64': 12.32.0
 
   postcss@8.5.36:
     dependencies:
@@ -11232,7 +11232,7 @@ snapshots:
     dependencies:
       xtend: 4.0.2
 
-  preact@11.3.0: {}
+  preact@11.3.1: {}
 
   pretty-format@30.5.1:
     dependencies:
@@ -11838,6 +11838,6 @@ snapshots:
 
   zod@3.25.76: {}
 
-  zod@4.7.3: {}
+  zod@4.7.4: {}
 
   zwitch@2.0.4: {}
