@@ -83,7 +83,10 @@ function parametersOf({ kernel, init, disks, nic, consoleFile }: Hardware): read
   return [
     // qemu takes the first accelerator that works.
     ...(hasKvm() ? ['-accel', 'kvm'] : []),
-    ...['-accel', 'tcg', '-cpu', 'Nehalem', '-smp', '1', '-m', '2G'],
+    ...['-accel', 'tcg', '-cpu', 'Nehalem', '-m', '2G'],
+    // qemu 7.2 drops the memory barriers of a guest that can only have one CPU, although its devices run on another
+    // thread. Its NVMe controller can then miss a command, and wait forever. Room for a second CPU keeps the barriers.
+    ...['-smp', '1,maxcpus=2'],
     ...['-nodefaults', '-display', 'none', '-no-reboot'],
     ...['-kernel', kernel, '-append', kernelOptions.join(' ')],
     ...['-nic', `${nic},model=virtio-net-pci`],
