@@ -17,7 +17,9 @@ const program = `
   console.log(young.space_size / 2 ** 20);`;
 
 async function youngMebibytes(small: 'yes' | 'no'): Promise<number> {
-  const args = ['--conditions=@streambus/source', '--input-type=module', '--eval', program];
+  // On a busy machine V8 may decide to allocate the objects in the old generation, and then the young one never grows.
+  const flags = ['--no-allocation-site-pretenuring', '--conditions=@streambus/source'];
+  const args = [...flags, '--input-type=module', '--eval', program];
   const env = { ...process.env, SMALL: small };
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname, env });
   return Number(stdout);
