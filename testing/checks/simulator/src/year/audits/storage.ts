@@ -8,8 +8,10 @@ import { rules, type Year } from '../model/year.ts';
 
 /** Cleaners, uploads and leader changes take ordinary time, of which a day has little. */
 const slackMs = 3 * dayMs;
-/** The backup has the records of up to a day in one object, and lists the unneeded objects every 6 hours. */
-const listedAfterMs = 2 * dayMs;
+/** The backup has the records of up to a day in one object. */
+const objectMs = dayMs;
+/** It lists the unneeded objects every 6 hours. */
+const listedAfterMs = objectMs + dayMs;
 /** It keeps a listed object for the restore points of a week. */
 const backupRetentionMs = 7 * dayMs;
 /** The default of `backup.max.delay.ms`. It is ordinary time, and so can span more days than `slackMs`. */
@@ -79,10 +81,14 @@ export class StorageAudit {
     }
   }
 
-  /** A broker that was stopped fetches records at its return, and the age of their segment counts from then. */
-  #leavesDiskMs(id: number, lifetime: Lifetime): number {
+  /**
+   * A broker that was stopped fetches records at its return, and the age of their segment counts from then.
+   *
+   * @param laterMs - asks about a record like this one that was written so much later
+   */
+  #leavesDiskMs(id: number, lifetime: Lifetime, laterMs = 0): number {
     const { writtenMs, endedMs = writtenMs, deletedMs, lingersMs, heldDuring } = lifetime;
-    const lateMs = this.#machines.runningAt(id, endedMs) - endedMs;
+    const lateMs = this.#machines.runningAt(id, endedMs + laterMs) - endedMs;
     const dueMs = deletedMs + lateMs + lingersMs;
     return this.#machines.runningAt(id, heldDuring?.runningAt(dueMs) ?? dueMs);
   }
@@ -91,16 +97,16 @@ export class StorageAudit {
   #leavesBackupMs(lifetime: Lifetime): number {
     const ids = this.#year.site.members.filter(({ alive }) => alive).map(({ id }) => id);
     const afterShutdown = (atMs: number): number => Math.min(...ids.map((id) => this.#machines.runningAt(id, atMs)));
-    const leftDisksMs = Math.max(...ids.map((id) => this.#leavesDiskMs(id, lifetime)));
     const uploadedMs = (fromMs: number): number => {
       const dueMs = afterShutdown(fromMs + listedAfterMs);
       return this.#machines.hasStoppedOrStarted(fromMs - handoverMs, dueMs) ? afterShutdown(dueMs + handoverMs) : dueMs;
     };
-    // An object that is uploaded late has later records too, and stays until those are deleted.
+    // An object stays until its last record has left. A broker that stops in between fetches only that one late.
     const writtenMs = lifetime.endedMs ?? lifetime.writtenMs;
     const lateMs = uploadedMs(writtenMs) - writtenMs - listedAfterMs;
+    const lastLeftMs = Math.max(...ids.map((id) => this.#leavesDiskMs(id, lifetime, lateMs + objectMs)));
     // The object is listed as unneeded only after the leader has uploaded its new start offset.
-    return afterShutdown(uploadedMs(leftDisksMs + lateMs) + backupRetentionMs);
+    return afterShutdown(uploadedMs(lastLeftMs - objectMs) + backupRetentionMs);
   }
 
   #check({ name, files, outcome, leavesMs, arrivesWithinUs = 0, retained = [] }: Place): void {
