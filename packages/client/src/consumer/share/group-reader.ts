@@ -83,6 +83,7 @@ export class GroupReader implements RecordTaker {
   #group: PreparedGroup | undefined;
   #isOffering = false;
   #hasMetadata = false;
+  #hasPrefetched = false;
   readonly #host: LeaseHost;
 
   constructor(options: GroupReaderOptions) {
@@ -174,7 +175,9 @@ export class GroupReader implements RecordTaker {
    */
   reserve(address: string): Demand | undefined {
     if (!this.#isOffering) this.#offerBefore(address);
-    const demand = this.#options.store.reserve(Math.max(this.#leaders.size, 1), this.#mayPrefetch());
+    const mayPrefetch = this.#mayPrefetch();
+    this.#hasPrefetched ||= mayPrefetch;
+    const demand = this.#options.store.reserve(Math.max(this.#leaders.size, 1), mayPrefetch);
     const leader = this.#leaders.get(address);
     if (demand !== undefined && leader !== undefined) {
       this.#leaders.delete(address);
@@ -205,8 +208,10 @@ export class GroupReader implements RecordTaker {
     this.#options.reports.maxDeliveries = maxDeliveries;
   }
 
-  /** Apache Kafka ignores an empty fetch, so a leader that will get its turn for an ordinary one waits for that. */
-  needsEmptyFetch(partitions: Partitions): boolean {
+  needsEmptyFetch(partitions: Partitions, isFirst: boolean): boolean {
+    // Prefetching is off until a new leader responds, and it would get no turn before all open prefetches have ended.
+    if (isFirst && this.#hasPrefetched && !this.#mayPrefetch()) return true;
+    // Apache Kafka ignores an empty fetch, so a leader that will get its turn for an ordinary one waits for that.
     return this.#isFixingStart && this.#lacksStart(partitions) && !this.#options.store.hasReserved;
   }
 

@@ -11,8 +11,13 @@ export interface RecordTaker {
   reserve(address: string): Demand | undefined;
   /** Called when the request for reserved records has its response. */
   unreserve(count: number): void;
-  /** Whether to fetch from these partitions although no records are wanted, to fix the start of a new group. */
-  needsEmptyFetch(partitions: Partitions): boolean;
+  /**
+   * Whether to fetch from these partitions although no records are wanted: to fix the start of a new group, or to learn
+   * whether a new leader allows prefetching.
+   *
+   * @param isFirst - whether the session has had no response yet
+   */
+  needsEmptyFetch(partitions: Partitions, isFirst: boolean): boolean;
   /**
    * Called before a session waits for long until its partitions have records.
    *

@@ -166,7 +166,7 @@ export class ShareSession {
       ? this.#isHealthy !== false
       : this.#retryTimer === undefined && this.#attached().some(({ handBacks }) => handBacks > 0);
     const demand = this.#isTooSlow ? noDemand : isEarly ? undefined : taker.reserve(connection.address);
-    if (demand !== undefined || mustClaim || taker.needsEmptyFetch(partitions))
+    if (demand !== undefined || mustClaim || taker.needsEmptyFetch(partitions, this.#isHealthy === undefined))
       this.#fetching = this.#fetch(demand ?? noDemand);
   }
 
