@@ -1,4 +1,4 @@
-import { apis, encodeRecordBatch, errorCodes } from '@streambus/kafka';
+import { apis, encodeRecordBatch, errorCodes, type ShareFetchRequest } from '@streambus/kafka';
 import { delay, silentLogger } from '@streambus/runtime';
 import { createManualClock, createMemoryNetwork, createSeededRandom } from '@streambus/runtime/testing';
 import { expect, it } from 'vitest';
@@ -22,8 +22,10 @@ function jobOf(partition: number, baseOffset: number) {
   return { ...resultOf(partition), records, acquiredRecords };
 }
 
+type Result = ReturnType<typeof jobOf> | ReturnType<typeof resultOf>;
+
 /** @param fetch - gets the number of requested records; returns the results of the partitions */
-function createBroker(leaders: readonly number[], attemptLimit: number, fetch: (count: number) => object[]) {
+function createBroker(leaders: readonly number[], attemptLimit: number, fetch: (count: number) => Result[]) {
   const broker = new FakeCluster('jobs', leaders.length);
   broker.override(apis.metadata, () => ({
     ...healthy,
@@ -46,7 +48,7 @@ function createBroker(leaders: readonly number[], attemptLimit: number, fetch: (
   }));
   describeWorkers(broker);
   assignShares(broker, [...leaders.keys()]);
-  const responseOf = (partitions: object[]) => ({ ...healthy, attemptLimit, responses: [{ topicId, partitions }] });
+  const responseOf = (partitions: Result[]) => ({ ...healthy, attemptLimit, responses: [{ topicId, partitions }] });
   broker.override(apis.shareFetch, ({ maxRecords }) => responseOf(fetch(maxRecords)));
   broker.override(apis.shareAcknowledge, () => responseOf(leaders.map((_, partition) => resultOf(partition))));
   return broker;
@@ -64,10 +66,10 @@ async function moveToNewLeader(attemptLimit: number): Promise<readonly string[]>
   const network = createMemoryNetwork({ clock });
   const leaders = [0, 1];
   const events: string[] = [];
-  const fetches = [0, 0];
-  const first = createBroker(leaders, 2, () => (fetches[0] < firstJobs ? [jobOf(0, fetches[0]++)] : []));
+  const fetches = { first: 0, former: 0 };
+  const first = createBroker(leaders, 2, () => (fetches.first < firstJobs ? [jobOf(0, fetches.first++)] : []));
   const former = createBroker(leaders, 2, () =>
-    ++fetches[1] === 1 ? [] : [resultOf(1, errorCodes.NOT_LEADER_OR_FOLLOWER)],
+    ++fetches.former === 1 ? [] : [resultOf(1, errorCodes.NOT_LEADER_OR_FOLLOWER)],
   );
   const successor = createBroker(leaders, attemptLimit, (count) => {
     events.push(`broker 2 is asked for ${count > 1 ? 'several' : count}`);
@@ -75,11 +77,11 @@ async function moveToNewLeader(attemptLimit: number): Promise<readonly string[]>
   });
   const waiting = Promise.withResolvers<void>();
   const endWait = first.hold((request) => {
-    const waits = fetches[0] === firstJobs && request.maxWaitMs === 500;
+    const waits = fetches.first === firstJobs && (request as ShareFetchRequest).maxWaitMs === 500;
     if (waits) waiting.resolve();
     return waits;
   });
-  const refuse = former.hold(() => fetches[1] > 1);
+  const refuse = former.hold(() => fetches.former > 1);
   for (const [id, broker] of [first, former, successor].entries()) await broker.listen(network, 9092 + id);
 
   const consumer = new ShareConsumer(
